@@ -53,9 +53,7 @@ public final class CallGraph {
     private CallGraph(ProgramIndex module) {
         this.module = module;
         module.files().forEach(file -> roots.add(root(file.packageName() + ".")));
-        Entities.of(module)
-                .all()
-                .forEach(entity -> roots.add(root(entity.in().type().qualifiedName())));
+        Entities.of(module).all().forEach(entity -> roots.add(root(entity.className())));
         this.compiled = new CompiledCode(this, roots);
     }
 
@@ -85,10 +83,7 @@ public final class CallGraph {
 
     /** Whether a value of a type may be an object of an entity class. A library's type rules out little. */
     public boolean mayBe(String type, String entity) {
-        return isApplication(type)
-                ? module.withSupertypes(entity).contains(type)
-                        || module.withSupertypes(type).contains(entity)
-                : !Containers.isValue(type);
+        return isApplication(type) ? module.areRelated(entity, type) : !Containers.isValue(type);
     }
 
     public CompiledCode compiled() {
@@ -221,6 +216,17 @@ public final class CallGraph {
                         .distinct();
     }
 
+    public Stream<String> withSubtypes(String type) {
+        return Stream.concat(Stream.of(type), subtypes(type));
+    }
+
+    /** Returns the application's classes among a class and its supertypes. */
+    public Stream<Known> applicationTypes(String type) {
+        return module.withSupertypes(type).stream()
+                .filter(this::isApplication)
+                .flatMap(each -> module.signature(each).stream());
+    }
+
     /** Returns the calls in the sources that may reach a member. */
     public List<Site> callers(Member member) {
         String name = member.method().name();
@@ -251,7 +257,7 @@ public final class CallGraph {
         return body(use.member())
                 .syntax()
                 .variable(use.at())
-                .map(variable -> BodySyntax.position(use.member().method().parameters(), variable.declaration()))
+                .map(use.member()::positionOf)
                 .orElse(-1);
     }
 
@@ -269,10 +275,17 @@ public final class CallGraph {
 
     /** Returns the simple names of the annotations on a method and on those that it overrides, with their parts. */
     public Stream<String> methodAnnotations(Member member) {
-        return Stream.concat(Stream.of(member), overridden(member))
-                .flatMap(each -> each.method().annotations().stream()
-                        .flatMap(annotation -> withMetaAnnotations(each.in(), annotation)))
-                .map(each -> Names.simple(each.type()));
+        return inheritedAnnotations(member).map(each -> Names.simple(each.type()));
+    }
+
+    /** Returns the annotations of a method and of those that it overrides, with their meta-annotations. */
+    public Stream<Annotation> inheritedAnnotations(Member member) {
+        return withOverridden(member)
+                .flatMap(each -> withMetaAnnotations(each.in(), each.method().annotations()));
+    }
+
+    public Stream<Annotation> withMetaAnnotations(Known in, List<Annotation> annotations) {
+        return annotations.stream().flatMap(each -> withMetaAnnotations(in, each));
     }
 
     /** Returns an annotation and, if the application declares it, those that it is composed of. */

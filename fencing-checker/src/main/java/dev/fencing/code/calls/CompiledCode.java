@@ -139,7 +139,7 @@ public final class CompiledCode {
     }
 
     private boolean extendsOtherRoot(String type) {
-        return module.withSupertypes(type).stream().anyMatch(this::isInOtherRoot);
+        return module.hasSupertype(type, this::isInOtherRoot);
     }
 
     /** Returns the methods of a compiled class. */

@@ -26,13 +26,10 @@ public final class FrameworkCalls {
     private FrameworkCalls(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
-        List<Member> members = module.files().stream()
-                .flatMap(file -> graph.members(file).stream())
-                .toList();
+        List<Member> members = graph.members().toList();
         this.listeners = members.stream().filter(this::isListener).toList();
         this.aggregates = members.stream()
-                .filter(each -> each.method().annotations().stream()
-                        .anyMatch(annotation -> ThreadTransactions.returnsEvents(Names.simple(annotation.type()))))
+                .filter(each -> Names.hasAnnotation(each.method().annotations(), ThreadTransactions::returnsEvents))
                 .toList();
         this.rerouted = module.files().stream()
                 .filter(file -> ThreadTransactions.reroutesEvents(file.text()))
@@ -135,14 +132,11 @@ public final class FrameworkCalls {
 
     private boolean isUnrelated(Member listener, String type) {
         return (graph.isApplication(type) || Names.isTextType(type))
-                && events(listener)
-                        .noneMatch(event -> module.withSupertypes(type).contains(event)
-                                || module.withSupertypes(event).contains(type));
+                && events(listener).noneMatch(event -> module.areRelated(type, event));
     }
 
     private boolean isSynchronous(Member listener) {
-        return graph.annotations(listener).stream()
-                        .flatMap(each -> graph.withMetaAnnotations(listener.in(), each))
+        return graph.withMetaAnnotations(listener.in(), graph.annotations(listener))
                         .noneMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type())))
                 && runsBeforeCommit(listener);
     }
@@ -159,8 +153,7 @@ public final class FrameworkCalls {
     }
 
     private Stream<Annotation> listenerAnnotations(Member member) {
-        return member.method().annotations().stream()
-                .flatMap(each -> graph.withMetaAnnotations(member.in(), each))
+        return graph.withMetaAnnotations(member.in(), member.method().annotations())
                 .filter(each -> ThreadTransactions.isEventListener(Names.simple(each.type())));
     }
 }

@@ -97,6 +97,19 @@ public final class TypedBody {
         return known;
     }
 
+    /** Returns the targets of a call that have code. */
+    public List<Member> targetsWithBody(Expression.Call call) {
+        return targets(call).stream().filter(Member::hasBody).toList();
+    }
+
+    /** Returns the collection or stream whose elements a callback receives in the parameter of this name. */
+    public Optional<Expression> containerOfInput(Expression name) {
+        return syntax.inputOf(name)
+                .flatMap(syntax::consumer)
+                .map(this::receiver)
+                .filter(receiver -> type(receiver).isContainer());
+    }
+
     /** Returns the field of the application that a name, a field access or a generated accessor refers to. */
     public Optional<KnownField> field(Expression access) {
         return fields.computeIfAbsent(access, this::findField);
@@ -107,9 +120,9 @@ public final class TypedBody {
         if (!(access instanceof Expression.Call call)) {
             return types.property(access, owners);
         }
-        return targets(call).stream().anyMatch(each -> each.method().body().isPresent())
+        return targets(call).stream().anyMatch(Member::hasBody)
                 ? Optional.empty()
-                : types.property(call, owners.flatMap(type -> Stream.concat(Stream.of(type), graph.subtypes(type))));
+                : types.property(call, owners.flatMap(graph::withSubtypes));
     }
 
     /** Returns the operand that a call such as {@code save(row)} or {@code row.persist()} writes. */
@@ -140,12 +153,8 @@ public final class TypedBody {
                                 found.stream(),
                                 others.stream()
                                         .map(StaticType::name)
-                                        .flatMap(type -> dispatch(
-                                                call,
-                                                call.name(),
-                                                type,
-                                                Stream.concat(Stream.of(type), graph.subtypes(type)))
-                                                .stream()))
+                                        .flatMap(type ->
+                                                dispatch(call, call.name(), type, graph.withSubtypes(type)).stream()))
                         .distinct();
     }
 

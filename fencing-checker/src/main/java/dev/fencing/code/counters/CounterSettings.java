@@ -108,11 +108,7 @@ record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
         Member member = value.member();
         BodySyntax syntax = graph.body(member).syntax();
         Stream<Expression> local = Stream.concat(
-                syntax
-                        .parent(value.at())
-                        .filter(parent -> parent instanceof Expression.Call
-                                && syntax.consumer(value.at()).isEmpty())
-                        .stream(),
+                syntax.calledOn(value.at()).stream(),
                 syntax.initialized(value.at()).stream().flatMap(variable -> syntax.uses(variable).stream()));
         return Stream.concat(
                 local.map(use -> new Mention(member, use)),

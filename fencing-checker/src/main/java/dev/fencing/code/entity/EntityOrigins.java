@@ -122,7 +122,7 @@ public final class EntityOrigins {
                 .filter(argument -> isSaved(body, argument))
                 .flatMap(body.syntax()::chain)
                 .flatMap(each -> body.syntax().variable(each).stream())
-                .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
+                .map(member::positionOf)
                 .collect(Collectors.toSet());
     }
 

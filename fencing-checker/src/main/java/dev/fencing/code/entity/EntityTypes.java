@@ -83,8 +83,7 @@ public record EntityTypes(CallGraph graph, FencedEntities entities) {
         boolean isObject = change.depth() == Change.Depth.SELF
                 || (change.depth() == Change.Depth.ELEMENT
                         && isMapped(content.name())
-                        && graph.module().withSupertypes(content.name()).stream()
-                                .noneMatch(Containers::isContainer));
+                        && !graph.module().hasSupertype(content.name(), Containers::isContainer));
         if (!isObject || content.guessed()) {
             return true;
         }

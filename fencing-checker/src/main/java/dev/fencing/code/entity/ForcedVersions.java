@@ -72,7 +72,7 @@ record ForcedVersions(CallGraph graph, FencedEntities entities) {
                 .findFirst()
                 .orElseGet(() -> EntityLocking.appliesMode(call.name()) ? entities.all() : List.of());
         return locked.stream().flatMap(entity -> {
-            String name = entity.in().type().qualifiedName();
+            String name = entity.className();
             Optional<Attribute> version = entities.version(entity);
             return Stream.of(new Change(name, version, Change.Depth.SELF, Change.Kind.FIELDS)
                             .from(Change.Source.MANAGED))

@@ -8,7 +8,6 @@ import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.table.FencedTable;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -23,7 +22,7 @@ record LifecycleCallbacks(CallGraph graph, FencedEntities entities, EntityChange
     Map<FencedEntities.Event, Set<FencedTable>> tables() {
         Map<FencedEntities.Event, Set<FencedTable>> found = new HashMap<>();
         for (Entity entity : entities.all()) {
-            String name = entity.in().type().qualifiedName();
+            String name = entity.className();
             methods(name)
                     .forEach(method -> method.method().annotations().stream()
                             .map(annotation -> Names.simple(annotation.type()))
@@ -41,23 +40,16 @@ record LifecycleCallbacks(CallGraph graph, FencedEntities entities, EntityChange
     /** Returns the methods of an entity, of its superclasses and of their listeners. */
     Stream<Member> methods(String entity) {
         ProgramIndex module = graph.module();
-        return types(entity)
+        return graph.applicationTypes(entity)
                 .flatMap(in -> Stream.concat(
                         Stream.of(in),
                         in.type().annotations().stream()
                                 .filter(each -> each.is(ManagedEntities.LISTENERS))
                                 .flatMap(each -> Attribute.constants(each, "value").stream())
-                                .flatMap(listener -> types(module.qualified(listener, in)))))
+                                .flatMap(listener -> graph.applicationTypes(module.qualified(listener, in)))))
                 .flatMap(in -> in.type().methods().stream()
-                        .filter(method -> method.annotations().stream()
-                                .anyMatch(each -> ManagedEntities.isWriteCallback(Names.simple(each.type()))))
+                        .filter(method -> Names.hasAnnotation(method.annotations(), ManagedEntities::isWriteCallback))
                         .flatMap(method -> graph.declared(in.type().qualifiedName(), method.name()).stream()));
-    }
-
-    private Stream<Known> types(String type) {
-        return graph.module().withSupertypes(type).stream()
-                .filter(graph::isApplication)
-                .flatMap(each -> graph.module().signature(each).stream());
     }
 
     /**

@@ -145,8 +145,7 @@ public final class NewChildren {
     }
 
     private Set<State> result(Question question, TypedBody body, Expression.Call call) {
-        List<Member> callees =
-                body.targets(call).stream().filter(Member::hasBody).toList();
+        List<Member> callees = body.targetsWithBody(call);
         String owner = body.owner(call);
         if (call.name().equals(BodySyntax.CONSTRUCTOR)) {
             boolean empty = !entities.of(owner).isEmpty()
@@ -192,11 +191,7 @@ public final class NewChildren {
     }
 
     private Set<State> input(Question question, TypedBody body) {
-        return body.syntax()
-                .inputOf(question.value())
-                .flatMap(body.syntax()::consumer)
-                .map(body::receiver)
-                .filter(receiver -> body.type(receiver).isContainer())
+        return body.containerOfInput(question.value())
                 .map(receiver -> elements(question.about(receiver)))
                 .orElse(UNKNOWN);
     }
@@ -205,7 +200,7 @@ public final class NewChildren {
         BodySyntax syntax = body.syntax();
         Member member = question.member();
         List<Expression> uses = syntax.uses(variable.declaration());
-        int position = BodySyntax.position(member.method().parameters(), variable.declaration());
+        int position = member.positionOf(variable);
         Set<State> found =
                 new HashSet<>(union(syntax.sources().assigned(variable).stream().map(question::about)));
         if (position >= 0) {

@@ -122,14 +122,14 @@ public final class NewRows {
         return !type.content().isKnown()
                 || type.arguments().stream().anyMatch(this::mayHoldRow)
                 || type.content().isVariable()
-                || graph.mayBe(type.content().name(), entity.in().type().qualifiedName());
+                || graph.mayBe(type.content().name(), entity.className());
     }
 
     private void variable(TypedBody body, Expression name, LocalVariable variable) {
         BodySyntax syntax = body.syntax();
         follow(body.member(), syntax.sources().assigned(variable));
         syntax.uses(variable.declaration()).forEach(use -> changesThrough(body, use));
-        int position = BodySyntax.position(body.member().method().parameters(), variable.declaration());
+        int position = body.member().positionOf(variable);
 
         if (position >= 0) {
             ofCallers(body.member(), position);
@@ -140,11 +140,7 @@ public final class NewRows {
 
     /** Follows the input of a lambda or method reference to the collection whose elements it gets. */
     private void input(TypedBody body, Expression value) {
-        Optional<Expression> container = body.syntax()
-                .inputOf(value)
-                .flatMap(body.syntax()::consumer)
-                .map(body::receiver)
-                .filter(receiver -> body.type(receiver).isContainer());
+        Optional<Expression> container = body.containerOfInput(value);
         follow(body.member(), container.stream().toList());
         isTraced &= container.isPresent();
     }
@@ -175,8 +171,7 @@ public final class NewRows {
     }
 
     private void result(TypedBody body, Expression.Call call) {
-        List<Member> callees =
-                body.targets(call).stream().filter(Member::hasBody).toList();
+        List<Member> callees = body.targetsWithBody(call);
         List<Expression> receiver = body.operands(call, TypedBody.RECEIVER, false);
         if (Containers.isContainer(body.owner(call))) {
             boolean isMade =
@@ -240,7 +235,7 @@ public final class NewRows {
         generatedKeys(body, call).forEach(key -> found.add(new Mention(body.member(), key)));
         boolean passesRow = call.arguments().stream()
                 .anyMatch(each -> isRow(body.type(each).content().name()));
-        for (Member callee : body.targets(call).stream().filter(Member::hasBody).toList()) {
+        for (Member callee : body.targetsWithBody(call)) {
             if ((passesRow || isRow(callee.className())) && entered.add(callee)) {
                 TypedBody code = graph.body(callee);
                 for (Expression each : code.syntax().expressions()) {
@@ -255,13 +250,7 @@ public final class NewRows {
     /** Returns the arguments that a generated setter or constructor stores as the key. */
     private List<Expression> generatedKeys(TypedBody body, Expression.Call call) {
         if (!call.name().equals(BodySyntax.CONSTRUCTOR)) {
-            return isKey(body, call)
-                            && body.targets(call).stream()
-                                    .filter(Member::hasBody)
-                                    .toList()
-                                    .isEmpty()
-                    ? call.arguments()
-                    : List.of();
+            return isKey(body, call) && body.targetsWithBody(call).isEmpty() ? call.arguments() : List.of();
         }
         boolean isRecord = entity.in().type().kind() == TypeDeclaration.Kind.RECORD;
         List<String> fields = entity.in().type().fields().stream()
@@ -269,12 +258,7 @@ public final class NewRows {
                 .map(Field::name)
                 .toList();
         boolean takesAll = fields.size() == call.arguments().size();
-        if (!isRow(body.owner(call))
-                || !(body.targets(call).stream()
-                                .filter(Member::hasBody)
-                                .toList()
-                                .isEmpty()
-                        || (isRecord && takesAll))) {
+        if (!isRow(body.owner(call)) || !(body.targetsWithBody(call).isEmpty() || (isRecord && takesAll))) {
             return List.of();
         }
         isTraced &= takesAll || call.arguments().isEmpty();
@@ -292,7 +276,7 @@ public final class NewRows {
         return ends.stream()
                 .filter(end -> ends.size() == 1 && !syntax.isReassigned(end))
                 .flatMap(end -> syntax.variable(end).stream())
-                .map(variable -> BodySyntax.position(callee.method().parameters(), variable.declaration()))
+                .map(callee::positionOf)
                 .filter(position -> position >= 0 && position < call.arguments().size())
                 .map(position -> new Mention(caller.member(), call.arguments().get(position)))
                 .findFirst()
@@ -306,6 +290,6 @@ public final class NewRows {
     }
 
     private boolean isRow(String type) {
-        return graph.isApplication(type) && graph.mayBe(type, entity.in().type().qualifiedName());
+        return graph.isApplication(type) && graph.mayBe(type, entity.className());
     }
 }

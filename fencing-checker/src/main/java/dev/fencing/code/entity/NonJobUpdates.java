@@ -41,7 +41,7 @@ public final class NonJobUpdates {
 
     /** Returns one such method. The class path is searched last, and only if the entity comes from it. */
     public Optional<Member> of(Entity entity, FencedTable table) {
-        String type = entity.in().type().qualifiedName();
+        String type = entity.className();
         return writers.computeIfAbsent(
                 table,
                 key -> first(graph.inFilesWith("NonJobWriter"), table)

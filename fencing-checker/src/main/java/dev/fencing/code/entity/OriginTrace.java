@@ -198,10 +198,7 @@ final class OriginTrace {
     }
 
     private void initialValue(Expression name, Change change) {
-        Optional<Expression> container = syntax.inputOf(name)
-                .flatMap(syntax::consumer)
-                .map(body::receiver)
-                .filter(receiver -> body.type(receiver).isContainer());
+        Optional<Expression> container = body.containerOfInput(name);
         if (container.isPresent()) {
             follow(container.get(), change.inElement());
         } else {
@@ -278,8 +275,7 @@ final class OriginTrace {
 
     private void call(Expression.Call call, Change change) {
         List<Expression> receiver = body.operands(call, TypedBody.RECEIVER, false);
-        List<Member> callees =
-                body.targets(call).stream().filter(Member::hasBody).toList();
+        List<Member> callees = body.targetsWithBody(call);
         if (types.creates(body, call)) {
             syntax.chain(call)
                     .forEach(step -> created(

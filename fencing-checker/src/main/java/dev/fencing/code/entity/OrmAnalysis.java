@@ -210,7 +210,7 @@ public final class OrmAnalysis {
     /** Returns what the callbacks and listeners of an entity change when it is updated. */
     public Stream<Change> changedByCallbacks(Entity entity) {
         return new LifecycleCallbacks(graph(), entities(), changes())
-                .methods(entity.in().type().qualifiedName())
+                .methods(entity.className())
                 .filter(each -> each.method().annotations().stream()
                         .anyMatch(annotation -> annotation.is("PreUpdate") || annotation.is("PostUpdate")))
                 .flatMap(each -> changes().in(each).stream())

@@ -17,7 +17,6 @@ import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Finds the classes of which code may have an object without its proxy: one that it creates, or {@code this}. */
 final class BareObjects {
@@ -38,7 +37,7 @@ final class BareObjects {
                 type,
                 key -> areCreated(type)
                         || comeFromReflection(type)
-                        || withSubtypes(type)
+                        || graph.withSubtypes(type)
                                 .flatMap(each -> module.withSupertypes(each).stream())
                                 .distinct()
                                 .flatMap(each -> module.type(each).stream())
@@ -49,7 +48,7 @@ final class BareObjects {
     boolean areCreated(String type) {
         return created.computeIfAbsent(
                 type,
-                key -> withSubtypes(type)
+                key -> graph.withSubtypes(type)
                         .anyMatch(each ->
                                 module.mentions().find(Names.simple(each)).anyMatch(use -> creates(use, each))));
     }
@@ -58,10 +57,6 @@ final class BareObjects {
     boolean areConstructed(String type) {
         return areCreated(type)
                 || module.mentions().find(Names.simple(type)).anyMatch(use -> use.at() instanceof Expression.New);
-    }
-
-    private Stream<String> withSubtypes(String type) {
-        return Stream.concat(Stream.of(type), graph.subtypes(type));
     }
 
     private boolean creates(Mention use, String type) {
@@ -119,8 +114,7 @@ final class BareObjects {
         return body.syntax()
                 .consumer(object)
                 .filter(call -> body.operations(call).contains(new Operation.Logs())
-                        || module.withSupertypes(body.owner(call)).stream()
-                                .anyMatch(SpringTransactions::onlyDescribesBean))
+                        || module.hasSupertype(body.owner(call), SpringTransactions::onlyDescribesBean))
                 .isPresent();
     }
 

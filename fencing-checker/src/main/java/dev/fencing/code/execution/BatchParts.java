@@ -24,8 +24,7 @@ public record BatchParts(CallGraph graph) {
     }
 
     public boolean isBean(Member member) {
-        return member.method().annotations().stream()
-                        .anyMatch(each -> ThreadTransactions.declaresBean(Names.simple(each.type())))
+        return Names.hasAnnotation(member.method().annotations(), ThreadTransactions::declaresBean)
                 && BatchSteps.isStepOrPart(
                         graph.module().qualified(member.method().result(), member.in()));
     }

@@ -8,7 +8,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import java.util.HashSet;
 import java.util.Set;
@@ -57,15 +56,14 @@ public final class Components {
                 && (!areUsed()
                         || ((contains(member.className())
                                         || graph.methodAnnotations(member).anyMatch(RequestHandlers::isHandler))
-                                && !member.method().name().equals(BodySyntax.CONSTRUCTOR)
+                                && !member.isConstructor()
                                 && !member.method().isPrivate()
                                 && !member.method().isFinal()
                                 && !new JobMethods(graph).isLifecycleCallback(member)));
     }
 
     private boolean isDeclared(Known in) {
-        return in.type().annotations().stream()
-                .flatMap(each -> graph.withMetaAnnotations(in, each))
+        return graph.withMetaAnnotations(in, in.type().annotations())
                 .anyMatch(each -> ThreadTransactions.declaresComponent(Names.simple(each.type())));
     }
 }

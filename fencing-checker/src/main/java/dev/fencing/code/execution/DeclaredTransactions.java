@@ -19,7 +19,7 @@ public record DeclaredTransactions(CallGraph graph) {
 
         /** Whether the method always runs in a transaction. */
         public boolean opens() {
-            return constants().allMatch(Transactions::isRequiredBy);
+            return Attribute.constants(annotation).stream().allMatch(Transactions::isRequiredBy);
         }
 
         public boolean isReadOnly() {
@@ -28,7 +28,7 @@ public record DeclaredTransactions(CallGraph graph) {
 
         /** Whether an element has this enum constant, such as a propagation or an isolation level. */
         public boolean has(String constant) {
-            return constants().anyMatch(constant::equals);
+            return Attribute.constants(annotation).contains(constant);
         }
 
         /** Whether the method joins its caller's transaction, and otherwise commits a writable one of its own. */
@@ -37,16 +37,11 @@ public record DeclaredTransactions(CallGraph graph) {
                     .noneMatch(element ->
                             TransactionSettings.separates(element, Attribute.constants(annotation, element)));
         }
-
-        private Stream<String> constants() {
-            return annotation.values().keySet().stream()
-                    .flatMap(element -> Attribute.constants(annotation, element).stream());
-        }
     }
 
     /** Returns the nearest {@code @Transactional}. As in Spring, those on methods come before those on classes. */
     public Optional<Declared> of(Member member) {
-        if (member.method().isFinal() || member.method().name().equals("<init>")) {
+        if (member.method().isFinal() || member.isConstructor()) {
             return Optional.empty();
         }
         return written(member);
@@ -54,14 +49,9 @@ public record DeclaredTransactions(CallGraph graph) {
 
     /** The same, even if no proxy can override the method. */
     public Optional<Declared> written(Member member) {
-        Stream<Declared> methods = graph.withOverridden(member)
-                .flatMap(each -> each.method().annotations().stream()
-                        .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)))
-                .map(each -> new Declared(each, false));
-        Stream<Declared> classes = graph.module().withSupertypes(member.className()).stream()
-                .filter(graph::isApplication)
-                .flatMap(type -> graph.module().signature(type).stream())
-                .flatMap(in -> in.type().annotations().stream().flatMap(each -> graph.withMetaAnnotations(in, each)))
+        Stream<Declared> methods = graph.inheritedAnnotations(member).map(each -> new Declared(each, false));
+        Stream<Declared> classes = graph.applicationTypes(member.className())
+                .flatMap(in -> graph.withMetaAnnotations(in, in.type().annotations()))
                 .map(each -> new Declared(each, true));
         return Stream.concat(methods, classes)
                 .filter(each -> each.annotation().is(Transactions.ANNOTATION))
@@ -70,7 +60,6 @@ public record DeclaredTransactions(CallGraph graph) {
 
     /** Whether the proxy runs the method on another thread. */
     boolean isAsynchronous(Member member) {
-        return graph.annotations(member).stream()
-                .anyMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type())));
+        return Names.hasAnnotation(graph.annotations(member), BackgroundWork::isAsynchronous);
     }
 }

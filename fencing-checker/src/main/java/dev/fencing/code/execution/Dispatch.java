@@ -38,10 +38,7 @@ public record Dispatch(CallGraph graph) {
                         || (isInEntry
                                 && Components.of(graph).contains(callee.className())
                                 && !passesWhatItHasRead(body, call)
-                                && body.targets(call).stream()
-                                                .filter(Member::hasBody)
-                                                .count()
-                                        > 1));
+                                && body.targetsWithBody(call).size() > 1));
     }
 
     /** A lease around a strategy would leave the read of its arguments outside, so the caller is the job. */

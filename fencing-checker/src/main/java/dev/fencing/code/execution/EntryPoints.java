@@ -259,8 +259,7 @@ public final class EntryPoints {
     }
 
     private boolean isInHandlerClass(Member member) {
-        return member.in().type().annotations().stream()
-                .flatMap(each -> graph.withMetaAnnotations(member.in(), each))
+        return graph.withMetaAnnotations(member.in(), member.in().type().annotations())
                 .anyMatch(each -> RequestHandlers.isHandlerClass(Names.simple(each.type())));
     }
 

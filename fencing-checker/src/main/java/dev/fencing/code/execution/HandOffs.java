@@ -101,7 +101,9 @@ public record HandOffs(CallGraph graph) {
     }
 
     private Stream<Expression> leaving(Member member, Expression code) {
-        return JobCode.closures(graph.body(member), code)
+        return graph.body(member)
+                .syntax()
+                .enclosingClosures(code)
                 .takeWhile(closure ->
                         Placements.of(graph).ofCallback(member, closure).contains(Placement.ELSEWHERE));
     }
@@ -109,9 +111,7 @@ public record HandOffs(CallGraph graph) {
     /** Returns the calls and constructors to which a value is passed, directly or through a local variable. */
     private Stream<Expression.Call> consumers(Mention value) {
         BodySyntax syntax = graph.body(value.member()).syntax();
-        return Stream.concat(
-                        Stream.of(value.at()),
-                        syntax.initialized(value.at()).stream().flatMap(local -> syntax.uses(local).stream()))
+        return syntax.withUses(value.at())
                 .flatMap(each -> syntax.container(each).orElse(null) instanceof Expression.New created
                         ? Stream.of(syntax.asCall(created))
                         : syntax.consumer(each).stream());

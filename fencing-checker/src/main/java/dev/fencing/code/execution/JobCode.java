@@ -106,9 +106,11 @@ public final class JobCode {
                 && code.span().end() > firstClaims.computeIfAbsent(member, this::firstClaim)) {
             return Optional.of(Kind.CLAIM_HOLDER);
         } else if ((code instanceof Expression.Call call && schedules(body, call))
-                || closures(body, code).anyMatch(closure -> isPassedTo(body, closure, call -> schedules(body, call)))) {
+                || body.syntax()
+                        .enclosingClosures(code)
+                        .anyMatch(closure -> isPassedTo(body, closure, call -> schedules(body, call)))) {
             return Optional.of(Kind.SCHEDULED);
-        } else if (closures(body, code).anyMatch(closure -> isListener(body, closure))) {
+        } else if (body.syntax().enclosingClosures(code).anyMatch(closure -> isListener(body, closure))) {
             return Optional.of(Kind.LISTENER);
         }
         // Bytecode is converted without its loops.
@@ -155,8 +157,7 @@ public final class JobCode {
             return Optional.of(Kind.STEP);
         } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isListener)
                 || (BackgroundWork.delivers(member.method().name())
-                        && module.withSupertypes(member.className()).stream()
-                                .anyMatch(BackgroundWork::isListenerType))) {
+                        && module.hasSupertype(member.className(), BackgroundWork::isListenerType))) {
             return Optional.of(Kind.LISTENER);
         }
         return Optional.empty();
@@ -265,7 +266,8 @@ public final class JobCode {
 
     /** Whether the loop around some code may run on a thread that the application starts. */
     private boolean hasOwnThread(TypedBody body, Expression code, Statement.Loop loop) {
-        return closures(body, code)
+        return body.syntax()
+                        .enclosingClosures(code)
                         .filter(closure -> closure.span().contains(loop.span()))
                         .anyMatch(closure -> Placements.of(graph)
                                 .ofCallback(body.member(), closure)
@@ -311,10 +313,8 @@ public final class JobCode {
     }
 
     private static boolean isPassedTo(TypedBody body, Expression closure, Predicate<Expression.Call> consumer) {
-        return Stream.concat(
-                        Stream.of(closure),
-                        body.syntax().initialized(closure).stream()
-                                .flatMap(local -> body.syntax().uses(local).stream()))
+        return body.syntax()
+                .withUses(closure)
                 .flatMap(each -> body.syntax().container(each).stream())
                 .anyMatch(user -> user instanceof Expression.Call call
                         ? consumer.test(call)
@@ -328,12 +328,6 @@ public final class JobCode {
                         .chain(call)
                         .anyMatch(each -> each instanceof Expression.Call step
                                 && BackgroundWork.schedules(body.owner(step), step.name()));
-    }
-
-    /** Returns the callbacks around some code, innermost first. */
-    static Stream<Expression> closures(TypedBody body, Expression code) {
-        return body.syntax().enclosingClosure(code).stream()
-                .flatMap(closure -> Stream.concat(Stream.of(closure), closures(body, closure)));
     }
 
     /** Whether a method is no job code, because it has a {@code @NonJobWriter} or is in a background writer. */

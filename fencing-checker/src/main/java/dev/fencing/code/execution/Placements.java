@@ -103,11 +103,9 @@ public final class Placements {
     boolean isInJobCallback(Member member, Expression code) {
         return graph.body(member)
                 .syntax()
-                .enclosingClosure(code)
-                .filter(closure -> ofCallback(member, closure).stream()
-                                .anyMatch(each -> each == Placement.FENCED || each == Placement.LEASED)
-                        || isInJobCallback(member, closure))
-                .isPresent();
+                .enclosingClosures(code)
+                .anyMatch(closure -> ofCallback(member, closure).stream()
+                        .anyMatch(each -> each == Placement.FENCED || each == Placement.LEASED));
     }
 
     /** Returns where a callback runs that has the place {@code inner} relative to a call. */
@@ -133,7 +131,7 @@ public final class Placements {
 
     private boolean isAsynchronous(Member member) {
         return annotations(member)
-                .anyMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type()), values(each)));
+                .anyMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type()), Attribute.constants(each)));
     }
 
     private Stream<Annotation> annotations(Member member) {
@@ -152,14 +150,8 @@ public final class Placements {
                 && !new JobMethods(graph).isJob(member)
                 && annotations(member)
                         .filter(each -> seen.add(Names.simple(each.type())))
-                        .anyMatch(
-                                each -> ThreadTransactions.leavesTransaction(Names.simple(each.type()), values(each)));
-    }
-
-    private static List<String> values(Annotation annotation) {
-        return annotation.values().keySet().stream()
-                .flatMap(element -> Attribute.constants(annotation, element).stream())
-                .toList();
+                        .anyMatch(each -> ThreadTransactions.leavesTransaction(
+                                Names.simple(each.type()), Attribute.constants(each)));
     }
 
     private Set<Placement> ofUses(Holder holder) {
@@ -244,8 +236,7 @@ public final class Placements {
         } else if (body.operations(call).stream().anyMatch(Operation.BeginsExecution.class::isInstance)) {
             return Set.of(Placement.CLAIMED);
         }
-        List<Member> callees =
-                body.targets(call).stream().filter(Member::hasBody).toList();
+        List<Member> callees = body.targetsWithBody(call);
         if (callees.isEmpty()) {
             return runsInPlace(body, call) ? of(member, call) : ELSEWHERE;
         }
@@ -290,13 +281,13 @@ public final class Placements {
     boolean runsInPlace(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
         boolean untyped = owner.isEmpty() || owner.equals(WrittenType.ANY);
-        boolean container = graph.module().withSupertypes(owner).stream().anyMatch(Containers::isSynchronous)
+        boolean container = graph.module().hasSupertype(owner, Containers::isSynchronous)
                 || (untyped && Containers.isTerminal(last(body.syntax(), call).name()));
 
         return container
                 ? !Containers.stores(call.name()) && !isParallel(body.syntax(), call) && !comesParallel(body, call)
                 : CallbackUse.of(owner, call.name()).isInPlace()
-                        || graph.module().withSupertypes(owner).stream().anyMatch(Exposed::runsInPlace);
+                        || graph.module().hasSupertype(owner, Exposed::runsInPlace);
     }
 
     /** Whether a pipeline continues a stream that a caller or a callee has made parallel. */

@@ -149,16 +149,14 @@ public final class Proxies {
         if (graph.parameter(origin) >= 0) {
             return isInjection(member)
                     || graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean)
-                    || (member.method().name().equals(BodySyntax.CONSTRUCTOR)
-                            && !objects.areConstructed(member.className()));
+                    || (member.isConstructor() && !objects.areConstructed(member.className()));
         } else if (origin.at() instanceof Expression.Call call) {
             return body.targets(call).isEmpty() && SpringTransactions.returnsProxy(body.owner(call), call.name());
         }
         // No code assigns the field. A final one is set by a generated constructor, as in a record or with Lombok.
         return body.types()
                 .ownField(origin.at())
-                .filter(known -> known.field().annotations().stream()
-                                .anyMatch(each -> Frameworks.injects(Names.simple(each.type())))
+                .filter(known -> Names.hasAnnotation(known.field().annotations(), Frameworks::injects)
                         || (known.field().isFinal()
                                 && !objects.areConstructed(known.in().type().qualifiedName())))
                 .isPresent();
@@ -213,8 +211,8 @@ public final class Proxies {
             return same.stream().map(each -> new Mention(member, each));
         } else if (use.at() instanceof Expression.Call call) {
             return body.targets(call).stream()
-                    .filter(callee -> callee.method().annotations().stream()
-                            .noneMatch(each -> ThreadTransactions.declaresBean(Names.simple(each.type()))))
+                    .filter(callee ->
+                            !Names.hasAnnotation(callee.method().annotations(), ThreadTransactions::declaresBean))
                     .flatMap(graph::results);
         }
         int position = graph.parameter(use);

@@ -49,8 +49,7 @@ public final class TemplateSettings {
     private TemplateSettings(CallGraph graph) {
         this.graph = graph;
         this.usages = new Usages(graph.module());
-        this.beans = graph.module().files().stream()
-                .flatMap(file -> graph.members(file).stream())
+        this.beans = graph.members()
                 .filter(each -> TransactionSettings.isTemplate(each.method().result())
                         && graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
                 .toList();
@@ -59,8 +58,7 @@ public final class TemplateSettings {
                 .flatMap(body -> body.syntax().calls().stream()
                         .filter(call -> TransactionSettings.configuresTemplate(call.name())
                                 && call.arguments().size() == 1)
-                        .filter(call -> graph.module().withSupertypes(body.owner(call)).stream()
-                                .anyMatch(TransactionSettings::isTemplate))
+                        .filter(call -> graph.module().hasSupertype(body.owner(call), TransactionSettings::isTemplate))
                         .map(call -> new Mention(body.member(), call)))
                 .toList();
     }

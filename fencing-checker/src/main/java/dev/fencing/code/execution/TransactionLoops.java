@@ -105,7 +105,8 @@ public final class TransactionLoops {
 
     /** Whether code is in the callback of a template, or of a method that runs the callback in a transaction. */
     private boolean isInTransaction(TypedBody body, Expression code) {
-        return JobCode.closures(body, code)
+        return body.syntax()
+                .enclosingClosures(code)
                 .anyMatch(closure -> body.syntax()
                         .consumer(closure)
                         .filter(call -> Transactions.bindsToThread(body.owner(call), call.name())
@@ -119,7 +120,7 @@ public final class TransactionLoops {
 
     private boolean isTemplated(Member member, Expression use) {
         TypedBody body = graph.body(member);
-        return Stream.concat(Stream.of(use), JobCode.closures(body, use))
+        return Stream.concat(Stream.of(use), body.syntax().enclosingClosures(use))
                 .flatMap(each -> body.syntax().consumer(each).stream())
                 .anyMatch(call -> Transactions.bindsToThread(body.owner(call), call.name()));
     }
@@ -127,7 +128,8 @@ public final class TransactionLoops {
     /** Whether code is in a loop, or in a callback that a method of the application calls in one. */
     private boolean isRepeated(TypedBody body, Expression code) {
         return isInLoop(body, code)
-                || JobCode.closures(body, code)
+                || body.syntax()
+                        .enclosingClosures(code)
                         .anyMatch(closure -> body.syntax().consumer(closure).stream()
                                 .anyMatch(call -> body.targets(call).stream()
                                         .anyMatch(callee -> uses(callee, call, closure)
@@ -152,7 +154,7 @@ public final class TransactionLoops {
             }
             inner = outer.get();
         }
-        return JobCode.closures(body, code).anyMatch(closure -> isIterated(body, closure));
+        return body.syntax().enclosingClosures(code).anyMatch(closure -> isIterated(body, closure));
     }
 
     private static boolean isIterated(TypedBody body, Expression callback) {

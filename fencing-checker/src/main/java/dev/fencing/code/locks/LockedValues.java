@@ -3,7 +3,6 @@ package dev.fencing.code.locks;
 import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
@@ -178,7 +177,7 @@ public final class LockedValues {
         return variables
                 .variable(source)
                 .filter(any -> variables.isStable(source))
-                .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
+                .map(member::positionOf)
                 .filter(position -> position >= 0)
                 .flatMap(position -> locks.passedTo(member, position));
     }

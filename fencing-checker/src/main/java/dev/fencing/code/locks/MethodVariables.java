@@ -59,13 +59,11 @@ final class MethodVariables {
 
     private List<Expression> findChanges(Object declaration) {
         return scopes.uses(declaration).stream()
-                .flatMap(use -> scopes
-                        .change(use)
-                        .or(() -> scopes.parent(use)
-                                .filter(parent -> parent instanceof Expression.Call call
-                                        && mayAddElement(call)
-                                        && scopes.consumer(use).isEmpty()))
-                        .stream())
+                .flatMap(use ->
+                        scopes
+                                .change(use)
+                                .or(() -> scopes.calledOn(use).filter(MethodVariables::mayAddElement))
+                                .stream())
                 .toList();
     }
 

@@ -10,7 +10,6 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -25,8 +24,7 @@ final class Beans {
     Beans(CallGraph graph) {
         this.graph = graph;
         this.declared = graph.inFilesWith("Bean")
-                .filter(each ->
-                        annotation(each, ThreadTransactions::declaresBean).isPresent())
+                .filter(each -> Names.hasAnnotation(each.method().annotations(), ThreadTransactions::declaresBean))
                 .toList();
     }
 
@@ -45,8 +43,7 @@ final class Beans {
         List<Member> byName =
                 candidates.stream().filter(each -> hasName(each, name)).toList();
         boolean nameFirst = !byName.isEmpty()
-                && (primary.isEmpty()
-                        || annotations.stream().anyMatch(each -> DataSources.injectsByName(Names.simple(each.type()))));
+                && (primary.isEmpty() || Names.hasAnnotation(annotations, DataSources::injectsByName));
         return results(nameFirst ? byName : primary.isEmpty() ? candidates : primary);
     }
 
@@ -103,7 +100,7 @@ final class Beans {
     }
 
     private boolean isPrimary(Member bean) {
-        return annotation(bean, DataSources::isPrimary).isPresent();
+        return Names.hasAnnotation(bean.method().annotations(), DataSources::isPrimary);
     }
 
     private boolean hasName(Member bean, String name) {
@@ -123,11 +120,5 @@ final class Beans {
                                         .isPresent())
                         .flatMap(each -> Stream.of("value", "name")
                                 .flatMap(element -> graph.module().strings(each, element, bean.in()).stream())));
-    }
-
-    private static Optional<Annotation> annotation(Member member, Predicate<String> wanted) {
-        return member.method().annotations().stream()
-                .filter(each -> wanted.test(Names.simple(each.type())))
-                .findFirst();
     }
 }

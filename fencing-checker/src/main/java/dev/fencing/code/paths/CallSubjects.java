@@ -84,7 +84,7 @@ final class CallSubjects {
             steps.push(step);
             body.syntax()
                     .usesOf(step.at())
-                    .flatMap(use -> calledOn(body.syntax(), use).stream())
+                    .flatMap(use -> body.syntax().calledOn(use).stream())
                     .filter(call -> call.name().startsWith("set"))
                     .forEach(call -> steps.add(new Mention(step.member(), call)));
             next = step.at() instanceof Expression.Call call
@@ -102,21 +102,6 @@ final class CallSubjects {
                                             .map(each -> new Mention(step.member(), body.receiver(each))));
         }
         return List.copyOf(steps);
-    }
-
-    /** Returns the last of the calls that are chained to an expression, or else the expression. */
-    static Expression lastOfChain(BodySyntax syntax, Expression first) {
-        Expression last = first;
-        while (calledOn(syntax, last).isPresent()) {
-            last = calledOn(syntax, last).orElseThrow();
-        }
-        return last;
-    }
-
-    private static Optional<Expression.Call> calledOn(BodySyntax syntax, Expression value) {
-        return syntax.consumer(value).isEmpty() && syntax.parent(value).orElse(null) instanceof Expression.Call call
-                ? Optional.of(call)
-                : Optional.empty();
     }
 
     /** Returns the fenced tables that a method reaches if it writes a subject, with those of its cascades. */
@@ -143,9 +128,7 @@ final class CallSubjects {
                 .toList();
         return !own.isEmpty() || !graph.isApplication(type.name())
                 ? own
-                : module.withSupertypes(type.name()).stream()
-                        .filter(graph::isApplication)
-                        .flatMap(each -> module.signature(each).stream())
+                : graph.applicationTypes(type.name())
                         .flatMap(in -> Stream.concat(
                                         in.type().supertypes().stream().flatMap(each -> each.arguments().stream()),
                                         in.type().annotations().stream()
@@ -200,7 +183,9 @@ final class CallSubjects {
     }
 
     private List<Subject> ofStatement(Mention value, Set<Expression> seen) {
-        Expression last = lastOfChain(graph.body(value.member()).syntax(), value.at());
+        BodySyntax syntax = graph.body(value.member()).syntax();
+        Expression last =
+                syntax.calledOn(value.at()).<Expression>map(syntax::lastOfChain).orElse(value.at());
         List<Subject> named = List.of();
         for (Mention step : Stream.concat(steps(value).stream(), steps(new Mention(value.member(), last)).stream())
                 .toList()) {

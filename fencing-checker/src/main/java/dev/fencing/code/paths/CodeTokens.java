@@ -130,7 +130,7 @@ public final class CodeTokens {
         if (!matters || !expanded.add(variable.declaration())) {
             return;
         }
-        int position = BodySyntax.position(member.method().parameters(), variable.declaration());
+        int position = member.positionOf(variable);
         Optional<Step> caller = callers.stream()
                 .filter(step ->
                         step.next() instanceof Step.Call call && call.callee().equals(member))

@@ -272,7 +272,7 @@ public record DeclaredWrites(
     /** Whether a method is abstract, or compiled, and may run SQL that is not among its strings. */
     private boolean hasUnseenWrite(Member member) {
         CallGraph graph = orm.graph();
-        if (member.method().body().isPresent()) {
+        if (member.hasBody()) {
             return member.isCompiled()
                     && graph.body(member).syntax().calls().stream()
                             .anyMatch(call -> executesWrite(graph.body(member), call));
@@ -284,7 +284,7 @@ public record DeclaredWrites(
                 && !holdsSql(member)
                 && graph.subtypes(member.className())
                         .flatMap(type -> graph.declared(type, member.method().name()).stream())
-                        .noneMatch(each -> each.method().body().isPresent());
+                        .noneMatch(Member::hasBody);
     }
 
     /** Returns the tables of a method's {@code @NonJobWriter}, or else those for which its callers must be checked. */

@@ -22,7 +22,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the tables that a call of Exposed writes. A table that cannot be traced may be any that Exposed maps. */
@@ -38,7 +37,8 @@ final class ExposedCalls {
         this.module = graph.module();
         this.declarations = orm.declarations();
         this.tableClasses = module.allTypes()
-                .filter(in -> in.file().isKotlin() && is(in.type().qualifiedName(), Exposed::isTable))
+                .filter(in ->
+                        in.file().isKotlin() && module.hasSupertype(in.type().qualifiedName(), Exposed::isTable))
                 .toList();
     }
 
@@ -66,7 +66,7 @@ final class ExposedCalls {
 
     private boolean isDelegatedSetter(Member member) {
         return member.method().name().startsWith("set")
-                && is(member.className(), Exposed::isEntity)
+                && module.hasSupertype(member.className(), Exposed::isEntity)
                 && Trees.find(member.method(), Expression.Select.class)
                         .anyMatch(each -> each.name().equals("$$delegatedProperties"));
     }
@@ -83,7 +83,7 @@ final class ExposedCalls {
                                     link.member(),
                                     via.arguments().get(via.arguments().size() - 1))
                             : link);
-        } else if (is(owner, type -> Exposed.writesReceiver(type, call.name()))) {
+        } else if (module.hasSupertype(owner, type -> Exposed.writesReceiver(type, call.name()))) {
             return Stream.of(entity);
         }
         return module.withSupertypes(owner).stream()
@@ -100,8 +100,9 @@ final class ExposedCalls {
         }
         TypedBody body = graph.body(value.member());
         String type = body.type(value.at()).name();
-        if (module.type(type).isPresent() && is(type, each -> Exposed.isTable(each) || Exposed.isEntity(each))) {
-            return Stream.concat(Stream.of(type), graph.subtypes(type))
+        if (module.type(type).isPresent()
+                && module.hasSupertype(type, each -> Exposed.isTable(each) || Exposed.isEntity(each))) {
+            return graph.withSubtypes(type)
                     .flatMap(each -> module.type(each).stream())
                     .flatMap(in -> ofClass(in, seen));
         }
@@ -123,9 +124,9 @@ final class ExposedCalls {
         } else if (value instanceof Expression.Select column
                 && body.types().named(column.target()).isPresent()) {
             return List.of(column.target());
-        } else if (value instanceof Expression.Call call && is(body.owner(call), Exposed::has)) {
+        } else if (value instanceof Expression.Call call && module.hasSupertype(body.owner(call), Exposed::has)) {
             return Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
-                    .filter(each -> is(body.type(each).name(), Exposed::isColumnSet))
+                    .filter(each -> module.hasSupertype(body.type(each).name(), Exposed::isColumnSet))
                     .toList();
         }
         return body.syntax().initialValue(value).stream().toList();
@@ -136,7 +137,7 @@ final class ExposedCalls {
         String type = in.type().qualifiedName();
         if (in.isAbstract()) {
             return Stream.empty();
-        } else if (is(type, Exposed::isTable)) {
+        } else if (module.hasSupertype(type, Exposed::isTable)) {
             return ofTable(in);
         }
         return module.type(type + ".Companion").or(() -> Optional.of(in)).stream()
@@ -173,9 +174,5 @@ final class ExposedCalls {
         return tableClasses.isEmpty()
                 ? declarations.fenced().stream()
                 : tableClasses.stream().flatMap(in -> ofClass(in, seen));
-    }
-
-    private boolean is(String type, Predicate<String> kind) {
-        return module.withSupertypes(type).stream().anyMatch(kind);
     }
 }

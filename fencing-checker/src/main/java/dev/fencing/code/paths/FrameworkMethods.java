@@ -123,17 +123,17 @@ final class FrameworkMethods {
                 .filter(type -> isLeftToFramework(type, call, withCompiled))
                 .flatMap(type -> {
                     List<Subject> stored = subjects.ofType(StaticType.of(type));
-                    List<Subject> about = !stored.isEmpty()
-                            ? stored
-                            : Stream.concat(
-                                            subjects.of(new Mention(body.member(), call)).stream(),
-                                            declared.method().parameters().stream()
-                                                    .flatMap(each -> subjects
-                                                            .ofType(new TypeScope(module, declared)
-                                                                    .resolve(
-                                                                            each.type(), each.arguments(), each.span()))
-                                                            .stream()))
-                                    .toList();
+                    List<Subject> about =
+                            !stored.isEmpty()
+                                    ? stored
+                                    : Stream.concat(
+                                                    subjects.of(new Mention(body.member(), call)).stream(),
+                                                    declared.method().parameters().stream()
+                                                            .flatMap(each -> subjects
+                                                                    .ofType(new TypeScope(module, declared)
+                                                                            .resolve(each))
+                                                                    .stream()))
+                                            .toList();
                     return about.stream()
                             .filter(each -> given.isEmpty()
                                     || given.stream()
@@ -183,8 +183,7 @@ final class FrameworkMethods {
 
     private boolean mayLeave(String type, String method) {
         return module.signature(type)
-                .filter(in -> in.isAbstract()
-                        || module.withSupertypes(type).stream().anyMatch(each -> isLibraryWith(each, method)))
+                .filter(in -> in.isAbstract() || module.hasSupertype(type, each -> isLibraryWith(each, method)))
                 .isPresent();
     }
 
@@ -206,7 +205,7 @@ final class FrameworkMethods {
         String name = member.method().name();
         Repositories repositories = new Repositories(module);
         return member.hasBody()
-                || module.withSupertypes(type).stream().anyMatch(each -> statements.contains(each + "." + name))
+                || module.hasSupertype(type, each -> statements.contains(each + "." + name))
                 || member.method().annotations().stream().anyMatch(each -> declaresEffect(member, each))
                 || (repositories.entity(StaticType.of(member.className())).isPresent()
                         && LibraryTypes.isDerivedWrite(
@@ -228,7 +227,7 @@ final class FrameworkMethods {
     /** Whether an interface has anything by which a framework could find it. */
     private boolean isDecorated(Known in) {
         return !in.type().annotations().isEmpty()
-                || module.withSupertypes(in.type().qualifiedName()).stream().anyMatch(Libraries::isRepository)
+                || module.hasSupertype(in.type().qualifiedName(), Libraries::isRepository)
                 || (hasClassPath
                         && (!in.type().supertypes().isEmpty()
                                 || in.type().methods().stream()

@@ -69,16 +69,14 @@ final class Holders {
     }
 
     Stream<Mention> ofBean(Member bean) {
-        Method method = bean.method();
+
         return Stream.concat(
                 graph.callers(bean).stream().map(site -> new Mention(site.caller(), site.call())),
-                injected(
-                        new TypeScope(module, bean).resolve(method.result(), method.resultArguments(), method.span()),
-                        Optional.of(bean)));
+                injected(new TypeScope(module, bean).result(bean.method()), Optional.of(bean)));
     }
 
     Stream<Mention> ofClass(String type) {
-        return Stream.concat(Stream.of(type), graph.subtypes(type))
+        return graph.withSubtypes(type)
                 .flatMap(each -> Stream.concat(
                         module.mentions()
                                 .find(Names.simple(each))
@@ -130,7 +128,7 @@ final class Holders {
             for (Field field : in.type().fields()) {
                 KnownField known = new KnownField(in, field);
                 if (field.initializer().isEmpty()
-                        && fits.test(scope.resolve(field.type(), field.arguments(), field.span()))
+                        && fits.test(scope.resolve(field))
                         && bean.stream().allMatch(each -> beans.mayInject(each, in, field.name(), field.annotations()))
                         && new Usages(module).writes(known).isEmpty()) {
                     byName(known).forEach(found::add);
@@ -139,7 +137,7 @@ final class Holders {
             for (Method method : in.type().methods()) {
                 Member member = new Member(in, method);
                 method.parameters().stream()
-                        .filter(each -> fits.test(scope.resolve(each.type(), each.arguments(), each.span()))
+                        .filter(each -> fits.test(scope.resolve(each))
                                 && bean.stream()
                                         .allMatch(one -> beans.mayInject(one, in, each.name(), each.annotations()))
                                 && graph.callers(member).isEmpty())

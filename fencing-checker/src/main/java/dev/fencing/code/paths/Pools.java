@@ -83,8 +83,7 @@ public final class Pools {
             Mention next = pending.pop();
             TypedBody body = graph.body(next.member());
             Expression.Call each = (Expression.Call) next.at();
-            List<Member> callees =
-                    body.targets(each).stream().filter(Member::hasBody).toList();
+            List<Member> callees = body.targetsWithBody(each);
             if (callees.isEmpty() && isOtherPool(new Mention(next.member(), executor(body, each)))) {
                 return false;
             }
@@ -155,7 +154,7 @@ public final class Pools {
         TypedBody body = graph.body(member);
         Expression value = use.at();
         List<Expression> same = body.syntax().sources().operands(value);
-        if (graph.module().withSupertypes(body.type(value).name()).stream().anyMatch(DataSources::isReactive)) {
+        if (graph.module().hasSupertype(body.type(value).name(), DataSources::isReactive)) {
             return Optional.empty();
         } else if (body.type(value).name().equals(FencingRuntime.DATA_SOURCE)) {
             return Optional.of(Stream.empty());

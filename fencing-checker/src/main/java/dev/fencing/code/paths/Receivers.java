@@ -69,10 +69,7 @@ record Receivers(CallGraph graph) {
                 || receiver.name().equals(callee)) {
             return false;
         }
-        List<StaticType> implemented = new Generics(graph.module())
-                .supertype(StaticType.of(callee), receiver.name()::equals)
-                .map(StaticType::arguments)
-                .orElse(List.of());
+        List<StaticType> implemented = new Generics(graph.module()).arguments(StaticType.of(callee), receiver.name());
         return IntStream.range(
                         0, Math.min(implemented.size(), receiver.arguments().size()))
                 .anyMatch(i ->
@@ -98,8 +95,7 @@ record Receivers(CallGraph graph) {
     }
 
     private boolean haveCommonSubtype(String one, String other) {
-        return isSubtype(one, other)
-                || Stream.concat(Stream.of(other), graph.subtypes(other)).anyMatch(each -> isSubtype(each, one));
+        return isSubtype(one, other) || graph.withSubtypes(other).anyMatch(each -> isSubtype(each, one));
     }
 
     private boolean isSubtype(String type, String of) {

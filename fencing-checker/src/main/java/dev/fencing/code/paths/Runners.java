@@ -331,7 +331,7 @@ final class Runners {
             return;
         }
         if (!(Trees.root(call) instanceof Expression.New)
-                && !body.syntax().isUsed(CallSubjects.lastOfChain(body.syntax(), call))
+                && !body.syntax().isUsed(body.syntax().lastOfChain(call))
                 && Conventions.keepsArgument(call.name())) {
             assign(next, body.receiver(Trees.chain(call).get(0)));
         } else {

@@ -274,7 +274,7 @@ final class TypeArguments {
 
     private StaticType declared(Member method, int position) {
         Parameter parameter = method.method().parameters().get(position);
-        return new TypeScope(module, method).resolve(parameter.type(), parameter.arguments(), parameter.span());
+        return new TypeScope(module, method).resolve(parameter);
     }
 
     private static Optional<String> variable(Member member, List<StaticType> types) {

@@ -181,8 +181,7 @@ public final class UnexplainedCalls {
                     call instanceof Expression.Call made ? made.receiver().orElse(call) : call;
             return created.facts()
                     .type()
-                    .map(type ->
-                            module.withSupertypes(type).stream().anyMatch(each -> signs.namesWrite(Names.simple(each))))
+                    .map(type -> module.hasSupertype(type, each -> signs.namesWrite(Names.simple(each))))
                     .orElse(true);
         }
         String owner = call.facts().owner().orElse("");
@@ -286,7 +285,7 @@ public final class UnexplainedCalls {
     /** Whether a statement is only built here, for a call that a model describes. */
     private static boolean feedsModel(TypedBody body, Expression.Call call) {
         return body.syntax()
-                .consumer(CallSubjects.lastOfChain(body.syntax(), call))
+                .consumer(body.syntax().lastOfChain(call))
                 .filter(each -> body.operations(each).contains(new Operation.WritesOwn()))
                 .isPresent();
     }
@@ -318,13 +317,11 @@ public final class UnexplainedCalls {
                 .filter(type -> !type.variable().isEmpty()
                         || type.name().equals(Names.OBJECT)
                         || (graph.isApplication(type.name())
-                                && rows.stream()
-                                        .anyMatch(row -> graph.mayBe(
-                                                type.name(), row.in().type().qualifiedName()))))
+                                && rows.stream().anyMatch(row -> graph.mayBe(type.name(), row.className()))))
                 .isPresent();
         List<Found> found = new ArrayList<>();
         for (Entity row : rows) {
-            for (Found each : found(at, owner, subjects.ofClass(row.in().type().qualifiedName()).stream())) {
+            for (Found each : found(at, owner, subjects.ofClass(row.className()).stream())) {
                 if (call.arguments().isEmpty() && Conventions.emptiesAll(call.name())) {
                     found.add(each);
                 } else if (isGeneric) {

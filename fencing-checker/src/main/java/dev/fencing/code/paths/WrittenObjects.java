@@ -65,7 +65,7 @@ public record WrittenObjects(CallGraph graph) {
                 .map(each -> body.type(each).content())
                 .filter(type -> writers.stream()
                         .anyMatch(each ->
-                                graph.module().withSupertypes(name(each)).contains(type.name())))
+                                graph.module().withSupertypes(each.className()).contains(type.name())))
                 .map(type -> ownVariable(member, type))
                 .collect(Collectors.toSet());
         boolean isOperand = variables.size() == 1 && change.depth() != Change.Depth.REACHABLE;
@@ -76,7 +76,7 @@ public record WrittenObjects(CallGraph graph) {
     /** Whether every object of a type is one of some entities, or the type is one of them or extends one. */
     boolean isOneOf(String type, List<String> entities) {
         List<Entity> below = Entities.of(graph.module()).below(type);
-        return graph.module().withSupertypes(type).stream().anyMatch(entities::contains)
+        return graph.module().hasSupertype(type, entities::contains)
                 || (graph.isApplication(type) && !below.isEmpty() && entities.containsAll(names(below)));
     }
 
@@ -92,9 +92,7 @@ public record WrittenObjects(CallGraph graph) {
                     .isPresent()) {
                 break;
             }
-            int position = variable.map(
-                            found -> BodySyntax.position(body.member().method().parameters(), found.declaration()))
-                    .orElse(-1);
+            int position = variable.map(body.member()::positionOf).orElse(-1);
             if (position >= 0) {
                 return OptionalInt.of(position);
             }
@@ -159,10 +157,6 @@ public record WrittenObjects(CallGraph graph) {
     }
 
     private static List<String> names(List<Entity> entities) {
-        return entities.stream().map(WrittenObjects::name).toList();
-    }
-
-    private static String name(Entity entity) {
-        return entity.in().type().qualifiedName();
+        return entities.stream().map(Entity::className).toList();
     }
 }

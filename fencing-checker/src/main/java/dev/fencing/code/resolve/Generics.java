@@ -28,14 +28,18 @@ public record Generics(ProgramIndex module) {
             StaticType next = pending.pop();
             if (wanted.test(next.name())) {
                 return Optional.of(next);
-            } else if (visited.add(next.name())
-                    && module.withSupertypes(next.name()).stream().anyMatch(wanted)) {
+            } else if (visited.add(next.name()) && module.hasSupertype(next.name(), wanted)) {
                 module.signature(next.name())
                         .ifPresent(in ->
                                 supertypes(in).forEach(parent -> pending.add(substitute(parent, bindings(next, in)))));
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the type arguments that a type passes to one of its supertypes. */
+    public List<StaticType> arguments(StaticType type, String supertype) {
+        return supertype(type, supertype::equals).map(StaticType::arguments).orElse(List.of());
     }
 
     /** Returns the types that a class extends or implements directly. */
@@ -50,9 +54,7 @@ public record Generics(ProgramIndex module) {
         Map<String, StaticType> bindings = new HashMap<>();
         List<TypeParameter> variables = in.type().parameters();
         String owner = in.type().qualifiedName();
-        List<StaticType> arguments = variables.isEmpty()
-                ? List.of()
-                : supertype(holder, owner::equals).map(StaticType::arguments).orElse(List.of());
+        List<StaticType> arguments = variables.isEmpty() ? List.of() : arguments(holder, owner);
         for (int i = 0; i < Math.min(variables.size(), arguments.size()); i++) {
             bindings.put(owner + "#" + variables.get(i).name(), arguments.get(i));
         }
@@ -67,11 +69,8 @@ public record Generics(ProgramIndex module) {
     public Optional<StaticType> argument(StaticType holder, Known in, String variable) {
         StaticType self = new TypeScope(module, in).self();
         for (String shared : module.withSupertypes(self.name())) {
-            List<StaticType> given =
-                    supertype(holder, shared::equals).map(StaticType::arguments).orElse(List.of());
-            List<StaticType> own = given.isEmpty()
-                    ? List.of()
-                    : supertype(self, shared::equals).map(StaticType::arguments).orElse(List.of());
+            List<StaticType> given = arguments(holder, shared);
+            List<StaticType> own = given.isEmpty() ? List.of() : arguments(self, shared);
             for (int i = 0; i < Math.min(own.size(), given.size()); i++) {
                 if (own.get(i).variable().equals(variable) && given.get(i).isKnown()) {
                     return Optional.of(given.get(i));

@@ -45,14 +45,8 @@ public final class Implementations {
             return List.of();
         }
         return subclasses(open.owner()).stream()
-                .flatMap(subclass -> subclass.type().methods().stream()
-                        .filter(method -> module.methods()
-                                        .overrides(
-                                                new Member(subclass, method),
-                                                open,
-                                                subclass.type().qualifiedName())
-                                && method.body().isPresent())
-                        .map(method -> new Member(subclass, method)))
+                .flatMap(Known::methods)
+                .filter(method -> module.methods().overrides(method, open, method.className()) && method.hasBody())
                 .toList();
     }
 

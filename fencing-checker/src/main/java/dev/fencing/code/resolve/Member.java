@@ -3,6 +3,7 @@ package dev.fencing.code.resolve;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
@@ -80,6 +81,16 @@ public record Member(Known in, Method method, Optional<Field> field) {
 
     public boolean hasBody() {
         return method.body().isPresent();
+    }
+
+    /** Whether it is a constructor, or an initializer of a field or class. */
+    public boolean isConstructor() {
+        return method.name().equals(BodySyntax.CONSTRUCTOR);
+    }
+
+    /** Returns the index of a variable among the parameters, or -1. */
+    public int positionOf(LocalVariable variable) {
+        return BodySyntax.position(method.parameters(), variable.declaration());
     }
 
     /** Compares declarations without their bodies, because javac may convert a file twice. */

@@ -90,7 +90,7 @@ public final class Methods {
     }
 
     public boolean overrides(Member method, Member other) {
-        return overrides(method, callee(other.in(), other.method()), method.className());
+        return overrides(method, callee(other), method.className());
     }
 
     /** Returns the name of a parameter's type in an object of some class; nothing if its type argument is not known. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Resolves the type names of one file through its imports and package. */
@@ -142,6 +143,11 @@ public final class Names {
     /** Returns the last segment of a qualified name. */
     public static String simple(String qualified) {
         return qualified.substring(qualified.lastIndexOf('.') + 1);
+    }
+
+    /** Whether the simple name of one of some annotations matches. */
+    public static boolean hasAnnotation(List<Annotation> annotations, Predicate<String> wanted) {
+        return annotations.stream().anyMatch(each -> wanted.test(simple(each.type())));
     }
 
     public static String capitalize(String name) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -254,6 +255,21 @@ public final class ProgramIndex {
         return supertypes.computeIfAbsent(qualified, this::line);
     }
 
+    /** Whether a class or one of its supertypes matches. */
+    public boolean hasSupertype(String qualified, Predicate<String> wanted) {
+        return withSupertypes(qualified).stream().anyMatch(wanted);
+    }
+
+    /** Whether one of two classes is the other, or extends it. */
+    public boolean areRelated(String one, String other) {
+        return withSupertypes(one).contains(other) || withSupertypes(other).contains(one);
+    }
+
+    /** Whether a class is in the sources or on the class path. */
+    public boolean exists(String qualified) {
+        return type(qualified).isPresent() || outside.exists(qualified);
+    }
+
     private List<String> line(String qualified) {
         Set<String> found = new LinkedHashSet<>();
         Deque<String> rest = new ArrayDeque<>(List.of(qualified));
@@ -276,8 +292,8 @@ public final class ProgramIndex {
 
     /** Whether a type is an exception, whose string arguments are messages. */
     public boolean isThrown(String qualified) {
-        return withSupertypes(qualified).stream()
-                .anyMatch(type -> type.endsWith("Exception") || type.endsWith("Error") || type.endsWith("Throwable"));
+        return hasSupertype(
+                qualified, type -> type.endsWith("Exception") || type.endsWith("Error") || type.endsWith("Throwable"));
     }
 
     /** Returns a field of a type or its supertypes among the sources. */

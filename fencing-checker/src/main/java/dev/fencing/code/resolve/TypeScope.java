@@ -3,6 +3,9 @@ package dev.fencing.code.resolve;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeParameter;
 import java.util.ArrayList;
@@ -36,6 +39,18 @@ public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> varia
     /** Resolves a type such as {@code Map<String,List<Item>>}. */
     public StaticType resolve(String written) {
         return resolve(written, List.of());
+    }
+
+    public StaticType resolve(Parameter parameter) {
+        return resolve(parameter.type(), parameter.arguments(), parameter.span());
+    }
+
+    public StaticType resolve(Field field) {
+        return resolve(field.type(), field.arguments(), field.span());
+    }
+
+    public StaticType result(Method method) {
+        return resolve(method.result(), method.resultArguments(), method.span());
     }
 
     /**
@@ -97,8 +112,7 @@ public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> varia
                         .filter(any -> !open.contains(name))
                         .map(written ->
                                 resolve(written.name(), open.isEmpty() ? written.arguments() : List.of(), inner))
-                        .max(Comparator.comparing(type ->
-                                module.withSupertypes(type.name()).stream().anyMatch(Libraries.ALL::isWriter)))
+                        .max(Comparator.comparing(type -> module.hasSupertype(type.name(), Libraries.ALL::isWriter)))
                         .orElse(StaticType.of(Names.OBJECT));
                 return Optional.of(new StaticType(bound.name(), bound.arguments(), owner + "#" + name, false));
             }

@@ -112,6 +112,13 @@ public final class BodySyntax {
         return variable(name).stream().flatMap(variable -> uses(variable.declaration()).stream());
     }
 
+    /** Returns the call of which an expression is the receiver. */
+    public Optional<Expression.Call> calledOn(Expression value) {
+        return consumer(value).isEmpty() && parent(value).orElse(null) instanceof Expression.Call call
+                ? Optional.of(call)
+                : Optional.empty();
+    }
+
     public Expression.Call lastOfChain(Expression.Call first) {
         Expression.Call last = first;
         while (consumer(last).isEmpty() && parent(last).orElse(null) instanceof Expression.Call next) {
@@ -190,6 +197,11 @@ public final class BodySyntax {
         return context(value).parent() instanceof Statement.Local local ? Optional.of(local) : Optional.empty();
     }
 
+    /** Returns an expression, and then the uses of the local variable that it initializes. */
+    public Stream<Expression> withUses(Expression value) {
+        return Stream.concat(Stream.of(value), initialized(value).stream().flatMap(local -> uses(local).stream()));
+    }
+
     /** Returns the outermost assignment to a field that contains an expression. */
     public Optional<Expression.Assignment> store(Expression value) {
         return Optional.ofNullable(context(value).store());
@@ -212,6 +224,13 @@ public final class BodySyntax {
                 .map(owner -> owner instanceof Expression created
                         ? created
                         : new Expression.ClassLiteral(expression.span(), ""));
+    }
+
+    /** Returns all closures around an expression, innermost first. */
+    public Stream<Expression> enclosingClosures(Expression expression) {
+        return Stream.iterate(
+                        enclosingClosure(expression), Optional::isPresent, each -> each.flatMap(this::enclosingClosure))
+                .map(Optional::orElseThrow);
     }
 
     public Optional<TypeDeclaration> localType(String name) {
@@ -301,9 +320,8 @@ public final class BodySyntax {
     private Optional<Expression> next(Expression step) {
         return Containers.isTerminal(Trees.methodOf(step))
                 ? Optional.empty()
-                : parent(step)
-                        .filter(each -> each instanceof Expression.Call
-                                && consumer(step).isEmpty())
+                : calledOn(step)
+                        .map(Expression.class::cast)
                         .or(() -> initialized(step)
                                 .map(this::uses)
                                 .filter(all -> all.size() == 1)

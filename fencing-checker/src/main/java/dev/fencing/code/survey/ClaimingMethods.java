@@ -1,14 +1,12 @@
 package dev.fencing.code.survey;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.context.SeenUpdate;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -52,17 +50,11 @@ public record ClaimingMethods(CallGraph graph) {
     }
 
     private Set<Member> withCallers(List<Member> first, Predicate<Member> isFollowed) {
-        Set<Member> found = new LinkedHashSet<>(first);
-        for (Deque<Member> pending = new ArrayDeque<>(found); !pending.isEmpty(); ) {
-            Member callee = pending.pop();
-            if (isFollowed.test(callee)) {
-                graph.callers(callee).stream()
-                        .map(CallGraph.Site::caller)
-                        .filter(found::add)
-                        .forEach(pending::add);
-            }
-        }
-        return found;
+        return Worklist.closure(
+                first,
+                callee -> isFollowed.test(callee)
+                        ? graph.callers(callee).stream().map(CallGraph.Site::caller)
+                        : Stream.empty());
     }
 
     private Stream<Member> declaring(SeenUpdate update) {

@@ -120,7 +120,7 @@ final class EarlierReads {
     private static boolean isParameter(TypedBody body, Expression value) {
         return body.syntax()
                 .variable(value)
-                .filter(each -> BodySyntax.position(body.member().method().parameters(), each.declaration()) >= 0)
+                .filter(each -> body.member().positionOf(each) >= 0)
                 .isPresent();
     }
 

@@ -101,8 +101,7 @@ final class WriteForms {
     boolean isVersioned(TableName table) {
         return entities.containsKey(table.name())
                 && entitiesOf(table).stream()
-                        .allMatch(entity -> new VersionedEntities(graph.module())
-                                .isVersioned(entity.in().type().qualifiedName()));
+                        .allMatch(entity -> new VersionedEntities(graph.module()).isVersioned(entity.className()));
     }
 
     private List<Entity> entitiesOf(TableName table) {

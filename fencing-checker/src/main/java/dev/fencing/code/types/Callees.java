@@ -112,9 +112,7 @@ public final class Callees {
 
     /** Whether all supertypes of a type are among the sources or on the class path. */
     boolean isComplete(String type) {
-        return module.withSupertypes(type).stream()
-                .allMatch(each ->
-                        module.type(each).isPresent() || module.outside().exists(each));
+        return module.withSupertypes(type).stream().allMatch(module::exists);
     }
 
     /** Returns every method of a type, declared or inherited, that a call may name. The most likely comes first. */
@@ -182,7 +180,7 @@ public final class Callees {
         return target.method().parameters().stream()
                 .limit(position + 1L)
                 .reduce((earlier, later) -> later)
-                .map(each -> new TypeScope(module, target).resolve(each.type(), each.arguments(), each.span()))
+                .map(each -> new TypeScope(module, target).resolve(each))
                 .orElse(StaticType.FOREIGN);
     }
 

@@ -93,7 +93,7 @@ public record Creations(ProgramIndex module) {
 
     /** All callers of a private method are known. */
     private List<Mention> arguments(Member method, int parameter) {
-        if (!method.method().isPrivate() || method.method().name().equals(BodySyntax.CONSTRUCTOR)) {
+        if (!method.method().isPrivate() || method.isConstructor()) {
             return List.of();
         }
         List<Mention> arguments = new ArrayList<>();

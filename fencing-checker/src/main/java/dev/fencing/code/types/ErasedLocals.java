@@ -100,7 +100,7 @@ record ErasedLocals(BodyTypes types) {
                                         .skip(BodySyntax.position(call.arguments(), use))
                                         .limit(1)
                                         .map(each -> new TypeScope(types.module, callee)
-                                                .resolve(each.type(), each.arguments(), each.span())
+                                                .resolve(each)
                                                 .element()))))
                 .filter(each -> !each.isVariable());
     }
@@ -135,10 +135,7 @@ record ErasedLocals(BodyTypes types) {
     private Stream<Expression.Call> additions(LocalVariable variable) {
         BodySyntax syntax = types.syntax();
         return uses(variable)
-                .filter(use -> syntax.consumer(use).isEmpty())
-                .flatMap(use -> syntax.parent(use).orElse(null) instanceof Expression.Call call
-                        ? Stream.of(call)
-                        : Stream.empty())
+                .flatMap(use -> syntax.calledOn(use).stream())
                 .filter(call -> Containers.stores(call.name())
                         && !call.name().matches("set.+")
                         && !call.arguments().isEmpty());

@@ -80,8 +80,7 @@ record FinalFields(ProgramIndex module) {
                     int position = syntax.variable(value.at())
                             .filter(any ->
                                     !syntax.isReassigned(value.at()) && constructor.equals(Optional.of(value.member())))
-                            .map(each ->
-                                    BodySyntax.position(value.member().method().parameters(), each.declaration()))
+                            .map(value.member()::positionOf)
                             .orElse(-1);
                     return position < 0
                             ? value
@@ -93,7 +92,7 @@ record FinalFields(ProgramIndex module) {
     /** Returns the calls of a method or constructor; none if a framework may call it too. */
     List<Mention> calls(Member target) {
         Method method = target.method();
-        if (method.annotations().stream().anyMatch(each -> Frameworks.injects(Names.simple(each.type())))) {
+        if (Names.hasAnnotation(method.annotations(), Frameworks::injects)) {
             return List.of();
         }
         if (!method.name().equals(BodySyntax.CONSTRUCTOR)) {
@@ -130,17 +129,14 @@ record FinalFields(ProgramIndex module) {
     /** Whether a record's constructor with so many parameters may store another value than its argument. */
     private boolean mayChange(KnownField component, int parameters) {
         String name = component.field().name();
-        return Member.of(component.in()).stream()
-                .filter(each -> each.method().name().equals(BodySyntax.CONSTRUCTOR))
-                .anyMatch(each -> {
-                    BodySyntax syntax = BodyTypes.in(module, each).syntax();
-                    return (each.method().parameters().size() == parameters
-                                    && syntax.calls().stream()
-                                            .anyMatch(call -> call.name().equals("this")))
-                            || syntax.nodes(Expression.Assignment.class)
-                                    .anyMatch(write ->
-                                            Trees.nameOf(write.target()).equals(name)
-                                                    && !new NullDefaults(syntax).keeps(write));
-                });
+        return Member.of(component.in()).stream().filter(Member::isConstructor).anyMatch(each -> {
+            BodySyntax syntax = BodyTypes.in(module, each).syntax();
+            return (each.method().parameters().size() == parameters
+                            && syntax.calls().stream()
+                                    .anyMatch(call -> call.name().equals("this")))
+                    || syntax.nodes(Expression.Assignment.class)
+                            .anyMatch(write -> Trees.nameOf(write.target()).equals(name)
+                                    && !new NullDefaults(syntax).keeps(write));
+        });
     }
 }

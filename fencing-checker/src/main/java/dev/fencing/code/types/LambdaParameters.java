@@ -6,6 +6,7 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
@@ -69,8 +70,7 @@ public record LambdaParameters(BodyTypes types) {
             return target(choice);
         } else if (context instanceof Statement.Return
                 && syntax.function(context).orElse(null) instanceof Method method) {
-            return new TypeScope(types.module, types.member())
-                    .resolve(method.result(), method.resultArguments(), method.span());
+            return new TypeScope(types.module, types.member()).result(method);
         }
         // The overloads of a library often differ only in their callback, so its tables decide instead.
         return syntax.consumer(value)
@@ -143,9 +143,8 @@ public record LambdaParameters(BodyTypes types) {
 
     private Optional<Member> abstractMethod(StaticType type) {
         List<Member> open = types.module.signature(type.name()).stream()
-                .flatMap(in -> in.type().methods().stream()
-                        .filter(method -> method.body().isEmpty())
-                        .map(method -> new Member(in, method)))
+                .flatMap(Known::methods)
+                .filter(method -> !method.hasBody())
                 .toList();
         return open.size() == 1 ? Optional.of(open.get(0)) : Optional.empty();
     }

@@ -25,8 +25,7 @@ record LibraryResults(BodyTypes types) {
     Optional<StaticType> listed(Expression access) {
         StaticType receiver = types.type(types.receiver(access));
         String name = access instanceof Expression.Call call ? call.name() : Trees.nameOf(access);
-        if (types.module.withSupertypes(receiver.name()).stream()
-                .anyMatch(each -> LibraryTypes.isFieldOfItself(each, name))) {
+        if (types.module.hasSupertype(receiver.name(), each -> LibraryTypes.isFieldOfItself(each, name))) {
             Repositories repositories = new Repositories(types.module);
             return passedToLibrary(receiver)
                     .filter(each ->
@@ -69,8 +68,7 @@ record LibraryResults(BodyTypes types) {
     private Stream<StaticType> passedToLibrary(StaticType heir) {
         return types.module.withSupertypes(heir.name()).stream()
                 .filter(each -> types.module.type(each).isEmpty())
-                .flatMap(base -> types.generics.supertype(heir, base::equals).stream())
-                .flatMap(base -> base.arguments().stream())
+                .flatMap(base -> types.generics.arguments(heir, base).stream())
                 .filter(each -> types.module.type(each.name()).isPresent());
     }
 

@@ -143,9 +143,9 @@ record Overloads(BodyTypes types) {
                 ? !ABOVE_VALUES.contains(Names.simple(given))
                 : types.module.type(wanted).isPresent()
                         ? types.module.withSupertypes(given).stream()
-                                .allMatch(each -> each.contains(".") || exists(each))
-                        : exists(wanted)
-                                && types.module.withSupertypes(given).stream().allMatch(this::exists);
+                                .allMatch(each -> each.contains(".") || types.module.exists(each))
+                        : types.module.exists(wanted)
+                                && types.module.withSupertypes(given).stream().allMatch(types.module::exists);
         return isComplete && !types.module.withSupertypes(wanted).contains(given) ? Fit.NEVER : Fit.UNKNOWN;
     }
 
@@ -160,10 +160,6 @@ record Overloads(BodyTypes types) {
                         && NUMBERS.contains(from)
                         && NUMBERS.indexOf(from) < NUMBERS.indexOf(to));
         return !fits ? Fit.NEVER : isPrimitive(given) == isPrimitive(wanted) ? Fit.SUBTYPE : Fit.BOXED;
-    }
-
-    private boolean exists(String type) {
-        return types.module.type(type).isPresent() || types.module.outside().exists(type);
     }
 
     private static boolean isValue(String type) {

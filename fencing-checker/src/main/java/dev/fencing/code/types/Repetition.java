@@ -23,8 +23,9 @@ record Repetition(BodyTypes types) {
     boolean repeats(Expression use, Expression value) {
         BodySyntax syntax = types.syntax();
         Span made = syntax.variable(value).map(LocalVariable::span).orElse(value.span());
-        Stream<Span> closures =
-                closuresAround(use).filter(closure -> !runsOnce(closure)).map(Expression::span);
+        Stream<Span> closures = syntax.enclosingClosures(use)
+                .filter(closure -> !runsOnce(closure))
+                .map(Expression::span);
         return Stream.concat(loops(), closures)
                 .anyMatch(around -> around.contains(use.span()) && !around.contains(made));
     }
@@ -71,7 +72,7 @@ record Repetition(BodyTypes types) {
 
     private boolean isReachedOnce(Expression code) {
         return loops().noneMatch(loop -> loop.contains(code.span()))
-                && closuresAround(code).allMatch(this::libraryRunsOnce);
+                && types.syntax().enclosingClosures(code).allMatch(this::libraryRunsOnce);
     }
 
     private boolean libraryRunsOnce(Expression closure) {
@@ -96,15 +97,6 @@ record Repetition(BodyTypes types) {
                                         || (!isLast
                                                 && Lambdas.isClosure(call.arguments()
                                                         .get(call.arguments().size() - 1)))));
-    }
-
-    private Stream<Expression> closuresAround(Expression code) {
-        BodySyntax syntax = types.syntax();
-        return Stream.iterate(
-                        syntax.enclosingClosure(code),
-                        Optional::isPresent,
-                        each -> syntax.enclosingClosure(each.orElseThrow()))
-                .map(Optional::orElseThrow);
     }
 
     /** The initializer of a "for" loop runs once, so its body counts by itself too. */

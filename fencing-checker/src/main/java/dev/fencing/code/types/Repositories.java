@@ -31,7 +31,7 @@ public record Repositories(ProgramIndex module) {
         return module.shared(
                 Boolean.class,
                 "other store " + type,
-                () -> module.withSupertypes(type).stream().anyMatch(LibraryTypes::isOfOtherStore)
+                () -> module.hasSupertype(type, LibraryTypes::isOfOtherStore)
                         || declaredEntity(StaticType.of(type))
                                 .map(StaticType::name)
                                 .filter(entity -> Entities.of(module).of(entity).isEmpty())
@@ -54,7 +54,7 @@ public record Repositories(ProgramIndex module) {
 
     /** Returns the result of a finder that an active record inherits, such as {@code Stock.findById(id)}. */
     public Optional<StaticType> found(StaticType entity, String method) {
-        return module.withSupertypes(entity.name()).stream().anyMatch(each -> ManagedEntities.isFinder(each, method))
+        return module.hasSupertype(entity.name(), each -> ManagedEntities.isFinder(each, method))
                 ? Optional.of(method.equals("findById") ? entity.guess() : StaticType.listOf(entity))
                 : Optional.empty();
     }
@@ -64,7 +64,7 @@ public record Repositories(ProgramIndex module) {
      * among the sources nor on the class path.
      */
     public boolean isAssumed(String type) {
-        return module.withSupertypes(type).stream().noneMatch(this::isBase)
+        return !module.hasSupertype(type, this::isBase)
                 && assumedEntity(StaticType.of(type)).isPresent();
     }
 
@@ -77,8 +77,7 @@ public record Repositories(ProgramIndex module) {
 
     /** Whether instances write with generated SQL: sessions, records, repositories. */
     public boolean isWriter(String type) {
-        return module.withSupertypes(type).stream().anyMatch(Libraries.ALL::isWriter)
-                || base(type).isPresent();
+        return module.hasSupertype(type, Libraries.ALL::isWriter) || base(type).isPresent();
     }
 
     /** Returns the library type whose methods a repository is assumed to have. */
@@ -112,8 +111,7 @@ public record Repositories(ProgramIndex module) {
         return module.type(repository.name())
                 .flatMap(in -> module.withSupertypes(repository.name()).stream()
                         .filter(this::isMissing)
-                        .flatMap(missing -> generics.supertype(repository, missing::equals).stream())
-                        .flatMap(base -> base.arguments().stream())
+                        .flatMap(missing -> generics.arguments(repository, missing).stream())
                         .filter(argument ->
                                 generics.possibleTypes(argument).stream().anyMatch(each -> isEntity(each, in)))
                         .findFirst());
@@ -138,15 +136,11 @@ public record Repositories(ProgramIndex module) {
     /** Whether a type is a library's repository, or a base repository of another module that cannot be resolved. */
     private boolean isBase(String type) {
         return Libraries.isRepository(type)
-                || (type.endsWith("Repository")
-                        && type.contains(".")
-                        && module.type(type).isEmpty()
-                        && !module.outside().exists(type));
+                || (type.endsWith("Repository") && type.contains(".") && !module.exists(type));
     }
 
     /** An active record is a repository too, but no mapper. */
     private boolean isMapper(String type) {
-        return Entities.of(module).of(type).isEmpty()
-                && module.withSupertypes(type).stream().anyMatch(Libraries::isRepository);
+        return Entities.of(module).of(type).isEmpty() && module.hasSupertype(type, Libraries::isRepository);
     }
 }

@@ -83,9 +83,6 @@ public record Setters(ProgramIndex module) {
         BodyTypes types = BodyTypes.in(module, use.member());
         String holder = field.in().type().qualifiedName();
         List<String> owners = types.owners(types.syntax().asCall(use.at()));
-        return owners.isEmpty()
-                || owners.stream()
-                        .anyMatch(owner -> module.withSupertypes(holder).contains(owner)
-                                || module.withSupertypes(owner).contains(holder));
+        return owners.isEmpty() || owners.stream().anyMatch(owner -> module.areRelated(holder, owner));
     }
 }

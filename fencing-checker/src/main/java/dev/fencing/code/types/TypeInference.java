@@ -10,8 +10,6 @@ import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
@@ -218,13 +216,7 @@ final class TypeInference {
     }
 
     private StaticType result(Member target, Expression.Call call) {
-        Method method = target.method();
-        return types.callees()
-                .specialize(
-                        new TypeScope(module, target).resolve(method.result(), method.resultArguments(), method.span()),
-                        target,
-                        call,
-                        true);
+        return types.callees().specialize(new TypeScope(module, target).result(target.method()), target, call, true);
     }
 
     private static boolean isComplete(StaticType type) {
@@ -234,8 +226,7 @@ final class TypeInference {
     }
 
     private StaticType field(KnownField known, Expression access) {
-        Field field = known.field();
-        StaticType declared = new TypeScope(module, known.in()).resolve(field.type(), field.arguments(), field.span());
+        StaticType declared = new TypeScope(module, known.in()).resolve(known.field());
         return types.generics.substitute(declared, types.generics.bindings(of(types.receiver(access)), known.in()));
     }
 }

@@ -220,8 +220,7 @@ public record Usages(ProgramIndex module) {
         return receiver.equals(Names.OBJECT)
                 // Without a class path, an inherited member type has an unqualified name.
                 || Names.simple(owner).equals(receiver)
-                || module.withSupertypes(receiver).contains(owner)
-                || module.withSupertypes(owner).contains(receiver)
+                || module.areRelated(receiver, owner)
                 || module.implementations().named(owner).stream()
                         .anyMatch(heir -> module.withSupertypes(heir.type().qualifiedName())
                                 .contains(receiver));

@@ -20,7 +20,6 @@ import dev.fencing.code.paths.Route;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.message.Language;
 import java.util.ArrayDeque;
@@ -217,8 +216,7 @@ public final class PathFixes {
             return callers.stream().anyMatch(each -> each.start().isBackground()) ? ownLease(first) : stay(chain);
         }
         boolean isStoredCallback = !certain
-                && (first.member().field().isPresent()
-                        || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
+                && (first.member().field().isPresent() || first.member().isConstructor());
         return byJob || isStoredCallback
                 ? stay(chain)
                 : "If no job runs this code, "
@@ -275,7 +273,7 @@ public final class PathFixes {
             return route.start() == Start.SHUTDOWN
                     ? "Move the write into a @FencedJob method."
                     : "Move the work into a @FencedJob method with " + language.startupListener() + ".";
-        } else if (graph.module().withSupertypes(member.className()).stream().anyMatch(BackgroundWork::refusesProxy)) {
+        } else if (graph.module().hasSupertype(member.className(), BackgroundWork::refusesProxy)) {
             return "Move the work to a method of another bean with " + jobs.annotation(member) + ".";
         } else if (route.foreign()) {
             return "Annotate the method that begins the work, in the other module, with " + jobs.forLauncher(member)
@@ -325,7 +323,7 @@ public final class PathFixes {
     private boolean isPart(Route route) {
         Step first = route.first();
         boolean isCallback = first.start().isPresent() && JobCode.covers(graph, first.member(), first.at());
-        return !route.foreign() && (isCallback || first.member().method().name().equals(BodySyntax.CONSTRUCTOR));
+        return !route.foreign() && (isCallback || first.member().isConstructor());
     }
 
     private static String uncapitalize(String sentence) {

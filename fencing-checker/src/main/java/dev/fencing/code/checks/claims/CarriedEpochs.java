@@ -154,8 +154,6 @@ public final class CarriedEpochs implements Fences {
 
     private static String name(Member member) {
         String type = member.in().type().name();
-        return member.method().name().equals(BodySyntax.CONSTRUCTOR)
-                ? type
-                : type + "." + member.method().name();
+        return member.isConstructor() ? type : type + "." + member.method().name();
     }
 }

@@ -18,7 +18,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
@@ -185,16 +184,15 @@ public final class ClaimEntityCheck {
     private boolean cascadesToJobs(Entity entity) {
         ProgramIndex module = graph.module();
         return module.hierarchy(entity.in()).stream()
-                .flatMap(in ->
-                        in.type().fields().stream().map(field -> Attribute.of(module, new KnownField(in, field))))
+                .flatMap(Known::fields)
+                .map(field -> Attribute.of(module, field))
                 .filter(each -> each.annotations().stream()
                         .anyMatch(mapping -> mapping.is("Cascade")
                                 || mapping.value("cascade")
                                         .or(() -> mapping.value("orphanRemoval"))
                                         .isPresent()))
                 .anyMatch(each -> claimed.stream()
-                        .anyMatch(job -> graph.mayBe(
-                                each.target(), job.entity().in().type().qualifiedName())));
+                        .anyMatch(job -> graph.mayBe(each.target(), job.entity().className())));
     }
 
     private boolean isOfHeldEntity(Mention at, String method, ClaimTable table, FileFindings findings) {

@@ -145,7 +145,7 @@ public final class FetchedClaimCheck {
                         .anyMatch(body -> body.uses().stream().anyMatch(summaries.sql()::areFenced)
                                 || body.calls().values().stream().anyMatch(this::writesEntity))
                 || module.implementations().overrides(callee).stream()
-                        .anyMatch(each -> writesData.test(module.methods().callee(each.in(), each.method())));
+                        .anyMatch(each -> writesData.test(module.methods().callee(each)));
     }
 
     private boolean writesEntity(CallSite site) {

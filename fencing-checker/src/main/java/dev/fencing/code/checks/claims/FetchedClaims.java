@@ -11,7 +11,7 @@ import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -48,7 +48,7 @@ final class FetchedClaims {
         this.fences = fences;
         SharedClaims shared = new SharedClaims(module);
         module.allTypes()
-                .flatMap(in -> in.type().fields().stream().map(field -> new KnownField(in, field)))
+                .flatMap(Known::fields)
                 .filter(field ->
                         shared.isRegistry(field) || shared.replacedIn(field).isPresent())
                 .forEach(field -> new Usages(module)
@@ -96,7 +96,7 @@ final class FetchedClaims {
                         && syntax.consumer(use.at()).isEmpty())
                 .orElse(use.at());
         Fetch fetch = new Fetch(whole.span(), field, isPresented);
-        if (use.member().method().body().isPresent()
+        if (use.member().hasBody()
                 && fetches.computeIfAbsent(use.member(), any -> new LinkedHashSet<>())
                         .add(fetch)) {
             pending.add(new Found(use.member(), fetch));

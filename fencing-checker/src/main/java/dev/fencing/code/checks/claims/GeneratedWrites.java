@@ -91,7 +91,7 @@ record GeneratedWrites(OrmAnalysis orm) {
         for (Member callee : pending) {
             for (CallGraph.Site site : graph.callers(callee)) {
                 for (StaticType type : typesAt(site, callee)) {
-                    String name = entity.in().type().qualifiedName();
+                    String name = entity.className();
                     if (type.name().equals(name)) {
                         return true;
                     } else if (type.isVariable() || graph.mayBe(type.name(), name)) {

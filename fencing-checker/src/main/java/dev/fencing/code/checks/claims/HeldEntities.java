@@ -39,7 +39,7 @@ public record HeldEntities(ProgramIndex module, HeldRows rows, EntityQueries que
         }
         Map<String, Set<Optional<String>>> values = new TreeMap<>();
         attributes.forEach(each -> values.put(each, Set.of(Optional.empty())));
-        List<String> classes = module.withSupertypes(entity.in().type().qualifiedName());
+        List<String> classes = module.withSupertypes(entity.className());
         change.get().values().forEach((field, stored) -> {
             if (classes.contains(Names.parent(field))) {
                 values.put(Names.simple(field), stored);

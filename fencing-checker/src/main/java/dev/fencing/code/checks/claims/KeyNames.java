@@ -178,7 +178,7 @@ record KeyNames(MethodState body) {
                         && syntax.change(each).isPresent())
                 .count();
         String own = "<" + Trees.nameOf(use) + changes + unique(variable.span());
-        int position = BodySyntax.position(body.types().member().method().parameters(), variable.declaration());
+        int position = body.types().member().positionOf(variable);
         if (syntax.isReassigned(use)) {
             return own;
         } else if (position >= 0) {

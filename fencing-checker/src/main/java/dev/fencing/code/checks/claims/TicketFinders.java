@@ -12,7 +12,6 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
@@ -47,10 +46,9 @@ public record TicketFinders(DeclaredSql declared, Declarations entities) {
                 .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
                 .flatMap(in -> Member.of(in).stream())
                 .forEach(member -> {
-                    Method method = member.method();
-                    Callee callee = module.methods().callee(member.in(), method);
+                    Callee callee = module.methods().callee(member);
                     String row = new TypeScope(module, member)
-                            .resolve(method.result(), method.resultArguments(), method.span())
+                            .result(member.method())
                             .content()
                             .name();
                     if (callee.parameterTypes().stream().anyMatch(types::isTicket)

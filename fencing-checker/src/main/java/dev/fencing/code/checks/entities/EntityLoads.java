@@ -51,7 +51,7 @@ public record EntityLoads(OrmAnalysis orm) {
     public Stream<Expression> getters(MethodState body, TableName table, Set<String> columns) {
         Entities entities = Entities.of(body.module());
         Set<String> attributes = orm.entities().all().stream()
-                .filter(entity -> tables(entity.in().type().qualifiedName()).anyMatch(table::equals))
+                .filter(entity -> tables(entity.className()).anyMatch(table::equals))
                 .flatMap(entity -> columns.stream().map(column -> entities.attribute(entity, column)))
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());

@@ -21,7 +21,6 @@ import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
@@ -241,12 +240,8 @@ public final class SaveCheck {
         TypedBody body = orm.graph().body(save.member());
         BodySyntax syntax = body.syntax();
         Expression.Call call = (Expression.Call) save.at();
-        Method method = save.member().method();
-        Set<Integer> epochs = orm.graph()
-                .module()
-                .methods()
-                .callee(save.member().in(), method)
-                .epochs();
+        Set<Integer> epochs =
+                orm.graph().module().methods().callee(save.member()).epochs();
         return orm.origins().saved(body, call).isEmpty()
                 && call.arguments().stream()
                         .flatMap(row -> Stream.concat(
@@ -257,8 +252,8 @@ public final class SaveCheck {
                         .flatMap(syntax::ingredients)
                         .anyMatch(each -> Names.isToken(body.type(each).name())
                                 || syntax.variable(each)
-                                        .filter(variable -> epochs.contains(
-                                                BodySyntax.position(method.parameters(), variable.declaration())))
+                                        .filter(variable ->
+                                                epochs.contains(save.member().positionOf(variable)))
                                         .isPresent());
     }
 

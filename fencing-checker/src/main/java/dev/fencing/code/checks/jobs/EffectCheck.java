@@ -57,9 +57,7 @@ public record EffectCheck(MethodState body) {
     }
 
     private Stream<Expression.Call> slice(Expression start, Function<Mention, Stream<Mention>> next) {
-        BodySyntax syntax = body.types().syntax();
-        Stream<Expression> roots = Stream.concat(
-                Stream.of(start), syntax.initialized(start).stream().flatMap(local -> syntax.uses(local).stream()));
+        Stream<Expression> roots = body.types().syntax().withUses(start);
         return Usages.slice(roots.map(each -> new Mention(body.types().member(), each)), next).stream()
                 .filter(Expression.Call.class::isInstance)
                 .map(Expression.Call.class::cast);

@@ -66,7 +66,7 @@ final class LostUpdateCheck {
     private List<FencedTable> overwritten(Entity entity, Change change) {
         boolean writesRow = entity.tracked()
                 && change.attribute().filter(Attribute::isCollection).isEmpty()
-                && !new VersionedEntities(module).isVersioned(entity.in().type().qualifiedName());
+                && !new VersionedEntities(module).isVersioned(entity.className());
         return orm.entities().fenced(entity.rows()).stream()
                 .filter(table -> writesRow && !table.hasEpochColumn())
                 .toList();

@@ -41,12 +41,7 @@ final class JobNames {
                 .toList();
         Job own = methods.computeIfAbsent(member, this::ofMethod);
         // The task of a thread has no schedule, so only its position tells it from a second one.
-        Optional<Expression> task = body.syntax().enclosingClosure(code);
-        for (Optional<Expression> outer = task;
-                outer.isPresent();
-                outer = outer.flatMap(body.syntax()::enclosingClosure)) {
-            task = outer;
-        }
+        Optional<Expression> task = body.syntax().enclosingClosures(code).reduce((inner, outer) -> outer);
         return !tasks.isEmpty()
                 ? tasks
                 : List.of(task.filter(any -> jobCode.calledAs(member).isEmpty())

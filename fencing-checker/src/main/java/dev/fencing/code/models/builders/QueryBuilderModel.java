@@ -65,8 +65,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
 
     /** Evaluates a call that starts a statement or returns a fragment. */
     Optional<Value> call(Expression.Call call, Optional<String> owner, List<Operation> operations) {
-        boolean ofPart = owner.isPresent()
-                && body.module().withSupertypes(owner.get()).stream().anyMatch(Libraries.ALL::isPart);
+        boolean ofPart = owner.isPresent() && body.module().hasSupertype(owner.get(), Libraries.ALL::isPart);
         Optional<Fragment> receiver = call.receiver()
                 .filter(each -> ofPart && !names().isPath(each))
                 .map(each -> Fragment.unknown(each.span()));
@@ -342,8 +341,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
     List<Fragment> fragments(List<Expression> expressions) {
         List<Fragment> all = new ArrayList<>();
         for (Expression expression : expressions) {
-            Optional<Fragment> column = names().column(expression);
-            Value value = column.isPresent() ? column.get() : evaluator.read(expression);
+            Value value = read(expression);
             List<Value> parts = value instanceof Value.Row row ? row.elements() : List.of(value);
             parts.forEach(each -> all.add(fragment(each, expression.span())));
         }
@@ -352,11 +350,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
 
     /** A column or a condition; a hole, if it is known to be neither. */
     private Fragment fragment(Expression expression) {
-        Optional<Fragment> column = names().column(expression);
-        if (column.isPresent()) {
-            return column.get();
-        }
-        return fragment(evaluator.read(expression), expression.span());
+        return fragment(read(expression), expression.span());
     }
 
     private static Fragment fragment(Value value, Span at) {
@@ -372,16 +366,18 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
 
     /** Returns a bind parameter for a value, and a column or expression unchanged. */
     public Fragment value(Expression expression) {
-        Optional<Fragment> column = names().column(expression);
-        if (column.isPresent()) {
-            return column.get();
-        }
-        Value value = evaluator.read(expression);
+        Value value = read(expression);
         if (value instanceof Fragment fragment) {
             return fragment;
         }
         String written = evaluator.written(expression.span());
         return Fragment.parameter(parameter(written), evaluator.bound(value, expression.span()));
+    }
+
+    /** Returns the column that an expression names, or else its value. */
+    private Value read(Expression expression) {
+        Optional<Fragment> column = names().column(expression);
+        return column.isPresent() ? column.get() : evaluator.read(expression);
     }
 
     private BuilderNames names() {

@@ -66,6 +66,13 @@ public record Attribute(
                 .toList();
     }
 
+    /** Returns the constants in all elements of an annotation. */
+    public static List<String> constants(Annotation annotation) {
+        return annotation.values().keySet().stream()
+                .flatMap(element -> constants(annotation, element).stream())
+                .toList();
+    }
+
     public Optional<Annotation> annotation(String simpleName) {
         return annotations.stream().filter(each -> each.is(simpleName)).findFirst();
     }

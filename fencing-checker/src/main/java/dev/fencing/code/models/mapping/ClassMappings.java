@@ -155,4 +155,8 @@ public record ClassMappings(ProgramIndex module) {
     Optional<String> text(Annotation annotation, String element, Known in) {
         return module.strings(annotation, element, in).stream().findFirst().filter(found -> !found.isBlank());
     }
+
+    Optional<String> nameOrValue(Annotation annotation, Known in) {
+        return text(annotation, "name", in).or(() -> text(annotation, "value", in));
+    }
 }

@@ -47,6 +47,10 @@ public final class Entities {
         public List<TableName> tables() {
             return Stream.concat(rows.stream(), collections.stream()).distinct().toList();
         }
+
+        public String className() {
+            return in.type().qualifiedName();
+        }
     }
 
     private static final int DEEPEST = 3;
@@ -161,7 +165,7 @@ public final class Entities {
     /** Returns the additional tables of an entity's subclasses. */
     public List<TableName> ofSubclasses(Entity entity) {
         List<TableName> own = entity.tables();
-        return below.getOrDefault(entity.in().type().qualifiedName(), List.of()).stream()
+        return below.getOrDefault(entity.className(), List.of()).stream()
                 .flatMap(each -> each.tables().stream())
                 .filter(table -> !own.contains(table))
                 .distinct()
@@ -178,7 +182,7 @@ public final class Entities {
 
     /** Returns the path of the attribute for a column; by default, its name in camel case. */
     public String attribute(Entity entity, String column) {
-        for (String each : module.withSupertypes(entity.in().type().qualifiedName())) {
+        for (String each : module.withSupertypes(entity.className())) {
             Optional<Known> known = module.mappedType(each);
             Optional<String> found = module.mapped(each)
                     .map(mapped -> mapped.attributes().get(column.toLowerCase(Locale.ROOT)))
@@ -238,7 +242,7 @@ public final class Entities {
     private Optional<String> column(Known in, List<Annotation> annotations) {
         return annotations.stream()
                 .filter(each -> EntityMapping.isColumn(mappings.type(in, each)))
-                .flatMap(each -> mappings.text(each, "name", in).or(() -> mappings.text(each, "value", in)).stream())
+                .flatMap(each -> mappings.nameOrValue(each, in).stream())
                 .findFirst();
     }
 

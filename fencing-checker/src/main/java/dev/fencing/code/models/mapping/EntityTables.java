@@ -177,9 +177,7 @@ public final class EntityTables {
         for (Annotation annotation : annotations) {
             if (kind.test(mappings.type(in, annotation))) {
                 Optional<String> schema = mappings.text(annotation, "schema", in);
-                mappings.text(annotation, "name", in)
-                        .or(() -> mappings.text(annotation, "value", in))
-                        .ifPresent(name -> tables.addAll(underStrategies(schema, name)));
+                mappings.nameOrValue(annotation, in).ifPresent(name -> tables.addAll(underStrategies(schema, name)));
                 annotation
                         .value("value")
                         .ifPresent(value -> tables.addAll(named(in, ClassMappings.contained(value), kind)));

@@ -1,5 +1,6 @@
 package dev.fencing.code.models.mapping;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities.Entity;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Determines which fenced tables JPA writes when an entity is changed, saved or deleted. */
@@ -94,14 +94,15 @@ public final class FencedEntities {
             return List.of();
         }
         return entities.below(type).stream()
-                .filter(each -> isJpa(each) && module.withSupertypes(name(each)).contains(type))
+                .filter(each ->
+                        isJpa(each) && module.withSupertypes(each.className()).contains(type))
                 .toList();
     }
 
     /** Returns the names of the entities of a type whose changes may write a fenced table or a claim table. */
     public List<String> writing(String type) {
         return of(type).stream()
-                .map(FencedEntities::name)
+                .map(Entity::className)
                 .filter(name -> writers.computeIfAbsent(
                         name, key -> entities.of(key).filter(this::writes).isPresent()))
                 .toList();
@@ -113,7 +114,7 @@ public final class FencedEntities {
             Set<String> fields = new HashSet<>();
             for (Entity entity : all().stream().filter(this::writes).toList()) {
                 Set<String> visited = new HashSet<>();
-                for (Deque<String> pending = new ArrayDeque<>(List.of(name(entity))); !pending.isEmpty(); ) {
+                for (Deque<String> pending = new ArrayDeque<>(List.of(entity.className())); !pending.isEmpty(); ) {
                     for (KnownField field : module.withSupertypes(pending.pop()).stream()
                             .filter(visited::add)
                             .flatMap(this::fields)
@@ -177,16 +178,14 @@ public final class FencedEntities {
     /** Whether objects of a type may be stored within an entity, as an embeddable or a converted value. */
     public boolean isPart(String type) {
         if (parts.isEmpty()) {
-            Deque<String> pending =
-                    all().stream().map(FencedEntities::name).collect(Collectors.toCollection(ArrayDeque::new));
-            while (!pending.isEmpty()) {
-                module.withSupertypes(pending.pop()).stream()
+            Worklist<String> pending =
+                    Worklist.of(all().stream().map(Entity::className).toList());
+            for (String next : pending) {
+                module.withSupertypes(next).stream()
                         .filter(parts::add)
-                        .flatMap(each -> module.signature(each).stream())
-                        .forEach(in -> in.type()
-                                .fields()
-                                .forEach(field -> pending.add(Attribute.of(module, new KnownField(in, field))
-                                        .target())));
+                        .flatMap(this::fields)
+                        .forEach(
+                                field -> pending.add(Attribute.of(module, field).target()));
             }
         }
         return parts.contains(type) || isEmbeddable(type);
@@ -241,10 +240,12 @@ public final class FencedEntities {
             tables.addAll(fenced(entity.rows()));
             // A custom update statement is checked where it is declared.
             if (has(entity.in(), "SQLUpdate")
-                    || module.mapped(name(entity)).flatMap(MappedClass::update).isPresent()) {
+                    || module.mapped(entity.className())
+                            .flatMap(MappedClass::update)
+                            .isPresent()) {
                 tables.removeIf(FencedTable::hasEpochColumn);
             }
-            tables.addAll(callbacks.getOrDefault(new Event(name(entity), "Update"), Set.of()));
+            tables.addAll(callbacks.getOrDefault(new Event(entity.className(), "Update"), Set.of()));
         }
         for (Attribute attribute : changed.map(List::of).orElseGet(() -> attributes(entity))) {
             tables.addAll(collectionTables(entity, attribute));
@@ -270,7 +271,7 @@ public final class FencedEntities {
     /** Returns the tables that the lifecycle callbacks of an entity write. */
     public List<FencedTable> ofCallbacks(Entity entity, Cascade cascade) {
         return cascade.events().stream()
-                .flatMap(event -> callbacks.getOrDefault(new Event(name(entity), event), Set.of()).stream())
+                .flatMap(event -> callbacks.getOrDefault(new Event(entity.className(), event), Set.of()).stream())
                 .toList();
     }
 
@@ -284,7 +285,7 @@ public final class FencedEntities {
     /** Returns the collection and join tables that such a statement empties, whichever side owns them. */
     private List<FencedTable> emptiedWith(Entity entity) {
         List<FencedTable> tables = new ArrayList<>();
-        for (Entity deleted : of(name(entity))) {
+        for (Entity deleted : of(entity.className())) {
             for (Attribute attribute : attributes(deleted)) {
                 tables.addAll(collectionTables(deleted, attribute));
                 text(attribute, "ManyToMany", "mappedBy")
@@ -310,7 +311,7 @@ public final class FencedEntities {
         for (Deque<Attribute> pending = new ArrayDeque<>(start); !pending.isEmpty(); ) {
             Attribute attribute = pending.pop();
             for (Entity target : of(attribute.target())) {
-                if (attribute.cascades(cascade) && visited.add(name(target))) {
+                if (attribute.cascades(cascade) && visited.add(target.className())) {
                     tables.addAll(fenced(target.tables()));
                     tables.addAll(ofCallbacks(target, cascade));
                     pending.addAll(attributes(target));
@@ -343,7 +344,7 @@ public final class FencedEntities {
     public EpochMapping epochMapping(Entity entity, FencedTable table) {
         List<Attribute> mapped =
                 attributes(entity).stream().filter(each -> isEpoch(each, table)).toList();
-        boolean safe = module.mapped(name(entity)).isEmpty()
+        boolean safe = module.mapped(entity.className()).isEmpty()
                 && mapped.stream()
                         .allMatch(each -> each.has("insertable", "false")
                                 && (each.has("updatable", "false")
@@ -370,7 +371,7 @@ public final class FencedEntities {
     /** Whether Spring Data tells a new object by its version, or by asking it, and not by its key. */
     public boolean isNewWhateverItsKey(Entity entity) {
         return hasNullableVersion(entity)
-                || module.withSupertypes(name(entity)).stream()
+                || module.withSupertypes(entity.className()).stream()
                         .map(Names::simple)
                         .anyMatch(ManagedEntities.PERSISTABLE::equals);
     }
@@ -381,7 +382,7 @@ public final class FencedEntities {
 
     /** Returns the fields that are annotated as the key, or else the one with the usual name. */
     public List<KnownField> keyFields(Entity entity) {
-        List<KnownField> all = module.withSupertypes(name(entity)).stream()
+        List<KnownField> all = module.withSupertypes(entity.className()).stream()
                 .flatMap(this::fields)
                 .toList();
         List<KnownField> annotated = all.stream()
@@ -414,15 +415,15 @@ public final class FencedEntities {
 
     /** Returns the persistent attributes, including inherited and embedded ones. */
     List<Attribute> attributes(Entity entity) {
-        return attributes.computeIfAbsent(name(entity), key -> {
+        return attributes.computeIfAbsent(entity.className(), key -> {
             List<Attribute> all = new ArrayList<>();
             Set<String> visited = new HashSet<>();
             for (Deque<String> pending = new ArrayDeque<>(List.of(key)); !pending.isEmpty(); ) {
                 module.withSupertypes(pending.pop()).stream()
                         .filter(visited::add)
                         .flatMap(type -> module.mappedType(type).stream())
-                        .flatMap(in -> in.type().fields().stream()
-                                .map(field -> Attribute.of(module, new KnownField(in, field))))
+                        .flatMap(Known::fields)
+                        .map(field -> Attribute.of(module, field))
                         .filter(Attribute::isPersistent)
                         .forEach(attribute -> {
                             all.add(attribute);
@@ -452,9 +453,5 @@ public final class FencedEntities {
 
     private static boolean has(Known known, String annotation) {
         return Trees.hasAnnotation(known.type().annotations(), annotation);
-    }
-
-    private static String name(Entity entity) {
-        return entity.in().type().qualifiedName();
     }
 }

@@ -71,7 +71,7 @@ public record IndirectEntities(FencedEntities entities, IndirectWrites writes) {
         for (Deque<Attribute> pending = new ArrayDeque<>(start); !pending.isEmpty(); ) {
             Attribute attribute = pending.pop();
             for (Entity target : attribute.cascades(cascade) ? entities.of(attribute.target()) : List.<Entity>of()) {
-                if (visited.add(target.in().type().qualifiedName())) {
+                if (visited.add(target.className())) {
                     add(target.tables(), changes, into);
                     pending.addAll(entities.attributes(target));
                 }

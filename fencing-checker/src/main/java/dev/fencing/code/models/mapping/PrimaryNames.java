@@ -32,8 +32,7 @@ public record PrimaryNames(ClassMappings mappings) {
         Optional<Annotation> table = owner.type().annotations().stream()
                 .filter(each -> each.is("Table") || EntityMapping.isTable(mappings.type(owner, each)))
                 .findFirst();
-        Optional<String> written =
-                table.flatMap(each -> mappings.text(each, "name", owner).or(() -> mappings.text(each, "value", owner)));
+        Optional<String> written = table.flatMap(each -> mappings.nameOrValue(each, owner));
         boolean isPrefixed = !mappings.isEntity(entity)
                 && !Trees.hasAnnotation(entity.type().annotations(), "Entity")
                 && !mappings.isAbstract(entity)
@@ -77,9 +76,8 @@ public record PrimaryNames(ClassMappings mappings) {
                                 .filter(annotation -> annotation.is("Entity")
                                         || annotation.is("Table")
                                         || EntityMapping.isTable(mappings.type(each, annotation)))
-                                .allMatch(annotation -> mappings.text(annotation, "name", each)
-                                        .or(() -> mappings.text(annotation, "value", each))
-                                        .isEmpty()));
+                                .allMatch(annotation ->
+                                        mappings.nameOrValue(annotation, each).isEmpty()));
     }
 
     private String defaultName(Known entity) {

@@ -22,12 +22,10 @@ public final class SqlProviders {
     private final Map<Member, List<String>> providers = new HashMap<>();
 
     private SqlProviders(ProgramIndex module) {
-        module.allTypes().forEach(in -> {
-            for (Method method : in.type().methods()) {
-                for (Annotation each : method.annotations()) {
-                    if (each.type().endsWith("Provider") && MyBatis.isProvider(module.qualified(each.type(), in))) {
-                        add(module, each, new Member(in, method));
-                    }
+        module.allTypes().flatMap(Known::methods).forEach(user -> {
+            for (Annotation each : user.method().annotations()) {
+                if (each.type().endsWith("Provider") && MyBatis.isProvider(module.qualified(each.type(), user.in()))) {
+                    add(module, each, user);
                 }
             }
         });

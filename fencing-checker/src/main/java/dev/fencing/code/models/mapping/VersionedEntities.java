@@ -3,7 +3,6 @@ package dev.fencing.code.models.mapping;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import java.util.List;
 
 /** Tells the entities whose updates fail if the row has changed since it was read. */
@@ -16,8 +15,8 @@ public record VersionedEntities(ProgramIndex module) {
     }
 
     private boolean hasVersion(Known in) {
-        return in.type().fields().stream()
-                .map(field -> Attribute.of(module, new KnownField(in, field)))
+        return in.fields()
+                .map(field -> Attribute.of(module, field))
                 .anyMatch(each -> each.annotation(EntityLocking.VERSION).isPresent());
     }
 

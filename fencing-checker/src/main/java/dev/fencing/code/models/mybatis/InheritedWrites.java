@@ -77,7 +77,7 @@ public record InheritedWrites(ProgramIndex module) {
      */
     public boolean isImplemented(Known in, Method method) {
         String service = in.type().qualifiedName();
-        if (module.withSupertypes(service).stream().noneMatch(LibraryTypes::isService)) {
+        if (!module.hasSupertype(service, LibraryTypes::isService)) {
             return false;
         }
         List<Known> classes = module.implementations().subclasses(service).stream()
@@ -102,7 +102,7 @@ public record InheritedWrites(ProgramIndex module) {
     }
 
     private boolean isMapper(String type) {
-        return module.withSupertypes(type).stream().anyMatch(MyBatisPlus::isRepository);
+        return module.hasSupertype(type, MyBatisPlus::isRepository);
     }
 
     /** Whether a method, or one that it calls on the same mapper, writes the mapper's rows. */

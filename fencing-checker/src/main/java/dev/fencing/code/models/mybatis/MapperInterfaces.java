@@ -20,7 +20,7 @@ public record MapperInterfaces(ProgramIndex module) {
     public boolean isMapper(SourceFile file, TypeDeclaration type) {
         Names names = module.names(file);
         return type.annotations().stream().anyMatch(each -> MyBatis.isMapper(names.qualified(each.type(), "")))
-                || module.withSupertypes(type.qualifiedName()).stream().anyMatch(MyBatis::isMapper);
+                || module.hasSupertype(type.qualifiedName(), MyBatis::isMapper);
     }
 
     /** Whether a method may write with SQL that is neither in its annotations nor generated. */

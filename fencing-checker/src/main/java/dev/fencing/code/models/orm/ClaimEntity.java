@@ -51,7 +51,7 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
     SqlText withStatusLiterals(SqlText query) {
         ProgramIndex module = entities.module();
         Optional<Attribute> status = module.fieldSignature(
-                        entity.in().type().qualifiedName(), entities.attribute(entity, table.statusColumn()))
+                        entity.className(), entities.attribute(entity, table.statusColumn()))
                 .map(field -> Attribute.of(module, field));
         return status.flatMap(attribute -> attribute.annotation("Enumerated").map(stored -> {
                     boolean byName = Attribute.constants(stored, "value").contains("STRING");
