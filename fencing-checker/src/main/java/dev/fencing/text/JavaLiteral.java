@@ -111,7 +111,7 @@ public record JavaLiteral(SqlText text, int end) {
             Line line = lines.get(i);
             int from = Math.min(line.end, line.start + indentation);
             int to = line.end;
-            while (to > from && isBlank(source.charAt(to - 1))) {
+            while (to > from && Character.isWhitespace(source.charAt(to - 1))) {
                 to--;
             }
             unescape(source, from, to, text);
@@ -148,7 +148,7 @@ public record JavaLiteral(SqlText text, int end) {
         for (int i = 0; i < lines.size(); i++) {
             Line line = lines.get(i);
             int at = line.start;
-            while (at < line.end && isBlank(source.charAt(at))) {
+            while (at < line.end && Character.isWhitespace(source.charAt(at))) {
                 at++;
             }
             if (at < line.end || i == lines.size() - 1) {
@@ -156,10 +156,6 @@ public record JavaLiteral(SqlText text, int end) {
             }
         }
         return least;
-    }
-
-    private static boolean isBlank(char c) {
-        return Character.isWhitespace(c) || c == ' ' || c == '\t' || c == '\f';
     }
 
     private static boolean oddBackslashes(String source, int from, int to) {

@@ -24,48 +24,20 @@ import java.util.Set;
  */
 public final class LiveSchema {
 
-    private final Map<GuardedTable, List<LiveTable>> tables;
+    private final Map<GuardedTable, List<LiveTable>> tables = new LinkedHashMap<>();
     private final Map<String, String> texts;
     private final Dialect dialect;
     private final List<String> unread;
-    private final InstalledGuards guards;
+    private final InstalledGuards guards = new InstalledGuards();
     private final List<UnreadableDefinitions> unreadableDefinitions;
-    private final List<StorageEngine> engines;
-    private final List<LiveGuards> modes;
+    private final List<StorageEngine> engines = new ArrayList<>();
+    private final List<LiveGuards> modes = new ArrayList<>();
 
-    private LiveSchema(
-            Map<GuardedTable, List<LiveTable>> tables,
-            Map<String, String> texts,
-            Dialect dialect,
-            List<String> unread,
-            InstalledGuards guards,
-            List<UnreadableDefinitions> unreadableDefinitions,
-            List<StorageEngine> engines,
-            List<LiveGuards> modes) {
-        this.tables = tables;
-        this.texts = texts;
-        this.dialect = dialect;
-        this.unread = List.copyOf(unread);
-        this.guards = guards;
-        this.unreadableDefinitions = List.copyOf(unreadableDefinitions);
-        this.engines = List.copyOf(engines);
-        this.modes = List.copyOf(modes);
-    }
-
-    /**
-     * Reads the declared tables, and the objects that can write them, from a database. Changes nothing in it.
-     *
-     * @throws SQLException if a query fails
-     */
-    public static LiveSchema read(Connection connection, Declarations declarations) throws SQLException {
+    private LiveSchema(Connection connection, Declarations declarations) throws SQLException {
         Catalogue catalogue = Catalogue.of(connection);
         TableReader reader = new TableReader(connection);
-        Map<GuardedTable, List<LiveTable>> tables = new LinkedHashMap<>();
         List<Definition> definitions = new ArrayList<>();
-        InstalledGuards guards = new InstalledGuards();
         Set<String> schemas = new HashSet<>();
-        List<StorageEngine> engines = new ArrayList<>();
-        List<LiveGuards> modes = new ArrayList<>();
         for (GuardedTable declared : GuardedTable.of(declarations)) {
             List<LiveTable> found = reader.tables(declared);
             tables.put(declared, found);
@@ -93,15 +65,19 @@ public final class LiveSchema {
             }
         }
         definitions.addAll(catalogue.definitions(connection));
-        return new LiveSchema(
-                tables,
-                texts(definitions),
-                catalogue.dialect(),
-                catalogue.unread(connection),
-                guards,
-                catalogue.unreadableDefinitions(connection, schemas),
-                engines,
-                modes);
+        this.texts = texts(definitions);
+        this.dialect = catalogue.dialect();
+        this.unread = List.copyOf(catalogue.unread(connection));
+        this.unreadableDefinitions = List.copyOf(catalogue.unreadableDefinitions(connection, schemas));
+    }
+
+    /**
+     * Reads the declared tables, and the objects that can write them, from a database. Changes nothing in it.
+     *
+     * @throws SQLException if a query fails
+     */
+    public static LiveSchema read(Connection connection, Declarations declarations) throws SQLException {
+        return new LiveSchema(connection, declarations);
     }
 
     /**
@@ -177,7 +153,7 @@ public final class LiveSchema {
 
     /** Returns the mode and the records of each table whose guards are intact. */
     public List<LiveGuards> intactGuards() {
-        return modes;
+        return List.copyOf(modes);
     }
 
     /** Returns a finding for each table whose guards are incomplete, disabled or changed. */

@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -82,23 +81,24 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
             throw new IOException("it is larger than " + MAX_BYTES / 1_048_576 + " MB, the limit for one file");
         }
         try (FileChannel channel = FileChannel.open(file)) {
-            ByteBuffer head = ByteBuffer.allocate(200);
-            channel.read(head);
-            byte[] bytes = Arrays.copyOf(head.array(), head.position());
-            if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
+            ByteBuffer bytes = ByteBuffer.allocate(200);
+            channel.read(bytes);
+            // ISO 8859-1 gives each byte the character of the same number.
+            String head = new String(bytes.array(), 0, bytes.position(), StandardCharsets.ISO_8859_1);
+            if (head.startsWith("\u00EF\u00BB\u00BF")) {
                 return decode(file, path, channel.position(3), StandardCharsets.UTF_8);
             }
-            if (startsWith(bytes, 0xFF, 0xFE)) {
+            if (head.startsWith("\u00FF\u00FE")) {
                 return decode(file, path, channel.position(2), StandardCharsets.UTF_16LE);
             }
-            if (startsWith(bytes, 0xFE, 0xFF)) {
+            if (head.startsWith("\u00FE\u00FF")) {
                 return decode(file, path, channel.position(2), StandardCharsets.UTF_16BE);
             }
             return decode(
                     file,
                     path,
                     channel.position(0),
-                    declaredEncoding(path, bytes).orElse(encoding));
+                    declaredEncoding(path, head).orElse(encoding));
         }
     }
 
@@ -106,11 +106,10 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
      * Returns the encoding that an XML file declares in {@code <?xml … encoding="…"?>}, or empty if it declares none or
      * Java does not support it.
      */
-    private static Optional<Charset> declaredEncoding(String path, byte[] bytes) {
+    private static Optional<Charset> declaredEncoding(String path, String head) {
         if (!extension(path).equals("xml")) {
             return Optional.empty();
         }
-        String head = new String(bytes, StandardCharsets.ISO_8859_1);
         Matcher encoding = XML_ENCODING.matcher(head);
         try {
             return encoding.lookingAt() ? Optional.of(Charset.forName(encoding.group(1))) : Optional.empty();
@@ -122,17 +121,5 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
     private static TextFile decode(Path file, String path, FileChannel bytes, Charset encoding) throws IOException {
         Decoded decoded = Decoded.of(bytes, encoding);
         return new TextFile(file, path, decoded.text(), decoded.malformed(), encoding);
-    }
-
-    private static boolean startsWith(byte[] bytes, int... mark) {
-        if (bytes.length < mark.length) {
-            return false;
-        }
-        for (int i = 0; i < mark.length; i++) {
-            if ((bytes[i] & 0xff) != mark[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -74,21 +74,16 @@ final class LiquibaseSql {
                         "ALTER TABLE " + name(change, "schemaName", "oldTableName") + " RENAME TO "
                                 + identifier(value(change, "newTableName")) + quoting.comment()));
             case "renameColumn" ->
-                all(at(
+                all(alterTable(
                         change,
-                        "ALTER TABLE " + table(change) + " RENAME COLUMN " + value(change, "oldColumnName") + " TO "
-                                + value(change, "newColumnName")));
+                        "RENAME COLUMN " + value(change, "oldColumnName") + " TO " + value(change, "newColumnName")));
             case "modifyDataType" ->
-                all(at(
+                all(alterTable(
                         change,
-                        "ALTER TABLE " + table(change) + " ALTER COLUMN " + value(change, "columnName") + " TYPE "
-                                + value(change, "newDataType")));
+                        "ALTER COLUMN " + value(change, "columnName") + " TYPE " + value(change, "newDataType")));
             case "addNotNullConstraint" -> Optional.of(notNull(change));
             case "dropNotNullConstraint" ->
-                all(at(
-                        change,
-                        "ALTER TABLE " + table(change) + " ALTER COLUMN " + value(change, "columnName")
-                                + " DROP NOT NULL"));
+                all(alterTable(change, "ALTER COLUMN " + value(change, "columnName") + " DROP NOT NULL"));
             case "addForeignKeyConstraint" -> all(foreignKey(change));
             case "dropForeignKeyConstraint" -> all(dropForeignKey(change, value(change, "constraintName")));
             case "dropAllForeignKeyConstraints" -> all(dropForeignKey(change, "ALL"));
@@ -111,6 +106,10 @@ final class LiquibaseSql {
 
     private static String baseTable(DocumentNode change) {
         return name(change, "baseTableSchemaName", "baseTableName");
+    }
+
+    private static SqlText alterTable(DocumentNode change, String action) {
+        return at(change, "ALTER TABLE " + table(change) + " " + action);
     }
 
     private static SqlText dropForeignKey(DocumentNode change, String key) {
@@ -138,8 +137,7 @@ final class LiquibaseSql {
 
     private static List<SqlText> dropColumn(DocumentNode change) {
         List<SqlText> statements = new ArrayList<>();
-        change.value("columnName")
-                .ifPresent(name -> statements.add(at(change, "ALTER TABLE " + table(change) + " DROP COLUMN " + name)));
+        change.value("columnName").ifPresent(name -> statements.add(alterTable(change, "DROP COLUMN " + name)));
         columns(change)
                 .forEach(column -> statements.add(
                         at(column, "ALTER TABLE " + table(change) + " DROP COLUMN " + value(column, "name"))));
@@ -157,7 +155,7 @@ final class LiquibaseSql {
                         change,
                         "UPDATE " + table(change) + " SET " + column + " = " + value + " WHERE " + column
                                 + " IS NULL")));
-        statements.add(at(change, "ALTER TABLE " + table(change) + " ALTER COLUMN " + column + " SET NOT NULL"));
+        statements.add(alterTable(change, "ALTER COLUMN " + column + " SET NOT NULL"));
         return statements;
     }
 
