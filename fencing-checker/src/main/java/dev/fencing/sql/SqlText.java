@@ -62,6 +62,11 @@ public final class SqlText {
         return new Builder();
     }
 
+    /** Joins two texts. Each character keeps its position in the source. */
+    public static SqlText concat(SqlText first, SqlText second) {
+        return builder().append(first).append(second).build();
+    }
+
     /** Returns the characters without copying them. */
     public Chars chars() {
         return text;

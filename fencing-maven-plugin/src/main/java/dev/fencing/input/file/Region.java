@@ -27,10 +27,8 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
                 file,
                 start,
                 end < 0 ? file.chars().length() : end,
-                SqlText.builder()
-                        .append(LineComments.header(file.chars()))
-                        .append(LineComments.before(file.chars(), start, commentMark))
-                        .build());
+                SqlText.concat(
+                        LineComments.header(file.chars()), LineComments.before(file.chars(), start, commentMark)));
     }
 
     /** Returns an {@link UnreadPart} which reports that the text of this region could not be analysed. */

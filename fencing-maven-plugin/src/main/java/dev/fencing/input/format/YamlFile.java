@@ -209,8 +209,7 @@ public final class YamlFile {
     }
 
     private static DocumentNode named(DocumentNode node, String name, int start, SqlText above) {
-        SqlText comments =
-                SqlText.builder().append(above).append(node.comments()).build();
+        SqlText comments = SqlText.concat(above, node.comments());
         return new DocumentNode(
                 name, node.attributes(), node.children(), node.text(), comments, start, Math.max(start, node.end()));
     }

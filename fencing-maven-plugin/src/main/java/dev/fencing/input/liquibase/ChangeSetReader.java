@@ -191,8 +191,7 @@ final class ChangeSetReader {
     }
 
     private List<SqlSource> sources(ChangeSet set, DocumentNode change, SqlText above) {
-        SqlText comments =
-                SqlText.builder().append(above).append(change.comments()).build();
+        SqlText comments = SqlText.concat(above, change.comments());
         if (SqlChanges.containsSql(change)) {
             if (change.value("path").isEmpty()) {
                 return text(set, change, set.file(), SqlChanges.body(change), set.fileComments(), comments);

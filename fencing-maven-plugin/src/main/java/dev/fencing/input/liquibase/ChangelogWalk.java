@@ -81,11 +81,7 @@ final class ChangelogWalk {
             boolean firstInclude) {
 
         Region region(DocumentNode node) {
-            return new Region(
-                    file,
-                    node.start(),
-                    node.end(),
-                    SqlText.builder().append(comments).append(node.comments()).build());
+            return new Region(file, node.start(), node.end(), SqlText.concat(comments, node.comments()));
         }
     }
 

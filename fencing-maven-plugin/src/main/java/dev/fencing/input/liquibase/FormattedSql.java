@@ -144,7 +144,7 @@ public final class FormattedSql {
         } else if (name.equals("rollback") && attributes.containsKey("changeSetId")) {
             current.children.add(node("rollback", attributes, List.of(), line));
         } else if (name.equals("rollback")) {
-            current.undo(SqlText.builder().append(takePending()).append(rest).build());
+            current.undo(SqlText.concat(takePending(), rest));
         } else if (name.equals("rollbacksqlfile")) {
             current.children.add(
                     node("rollback", Map.of(), List.of(node("sqlFile", attributes, List.of(), line)), line));

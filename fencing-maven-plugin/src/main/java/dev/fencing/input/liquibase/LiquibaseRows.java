@@ -26,10 +26,7 @@ final class LiquibaseRows {
         return switch (change.name()) {
             case "update" -> Optional.of(List.of(update(change)));
             case "delete" ->
-                Optional.of(List.of(SqlText.builder()
-                        .append(at(change, "DELETE FROM " + table(change)))
-                        .append(where(change))
-                        .build()));
+                Optional.of(List.of(SqlText.concat(at(change, "DELETE FROM " + table(change)), where(change))));
             case "insert" -> Optional.of(List.of(insert(change)));
             case "addLookupTable" ->
                 Optional.of(List.of(at(
@@ -51,10 +48,8 @@ final class LiquibaseRows {
         for (DocumentNode column : columns(change)) {
             assignments.add(value(column, "name") + " = " + assigned(column).orElse("NULL"));
         }
-        return SqlText.builder()
-                .append(at(change, "UPDATE " + table(change) + " SET " + String.join(", ", assignments)))
-                .append(where(change))
-                .build();
+        return SqlText.concat(
+                at(change, "UPDATE " + table(change) + " SET " + String.join(", ", assignments)), where(change));
     }
 
     private static SqlText where(DocumentNode change) {

@@ -135,10 +135,7 @@ public final class MapperFiles {
                 .collect(Collectors.toSet());
         for (int i = 0; i < children.size(); i++) {
             if (children.get(i) instanceof Element element && STATEMENTS.contains(element.name())) {
-                SqlText comments = SqlText.builder()
-                        .append(ofFile)
-                        .append(XmlComments.before(children, i))
-                        .build();
+                SqlText comments = SqlText.concat(ofFile, XmlComments.before(children, i));
                 String id = mapper.id(element);
                 // A statement without a databaseId runs on every database for which the mapper has no statement with
                 // the same id and a matching databaseId.
@@ -167,10 +164,8 @@ public final class MapperFiles {
             tags.add(texts.tags());
             gaps.addAll(texts.gaps());
             for (SqlText body : texts.texts()) {
-                SqlText text = SqlText.builder()
-                        .append(comments)
-                        .append(ledger.project().filter(mapper.file().file(), body))
-                        .build();
+                SqlText text = SqlText.concat(
+                        comments, ledger.project().filter(mapper.file().file(), body));
                 variants.computeIfAbsent(
                         text.text(),
                         key -> new SqlSource(

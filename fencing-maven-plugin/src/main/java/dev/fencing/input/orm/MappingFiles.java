@@ -67,10 +67,7 @@ public final class MappingFiles {
         SqlText ofFile = XmlComments.ofFile(children);
         for (int i = 0; i < children.size(); i++) {
             if (children.get(i) instanceof Element child) {
-                SqlText comments = SqlText.builder()
-                        .append(ofFile)
-                        .append(XmlComments.before(children, i))
-                        .build();
+                SqlText comments = SqlText.concat(ofFile, XmlComments.before(children, i));
                 query(child).ifPresentOrElse(sql -> add(sql, comments), () -> addStatementsIn(child));
             }
         }

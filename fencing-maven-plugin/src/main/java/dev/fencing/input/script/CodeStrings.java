@@ -69,10 +69,7 @@ public final class CodeStrings {
         while (strings.at < file.text().length()) {
             int start = strings.at;
             strings.next().filter(wanted).ifPresent(text -> {
-                SqlText commented = SqlText.builder()
-                        .append(LineComments.before(file.text(), start, strings.comment()))
-                        .append(text)
-                        .build();
+                SqlText commented = SqlText.concat(LineComments.before(file.text(), start, strings.comment()), text);
                 statements.add(new SqlSource(file.path(), commented, dialects.of(file.path(), text)));
             });
         }

@@ -61,7 +61,7 @@ public final class ShellStatements {
     private Stream<SqlText> statements(SqlText text, SqlText comments, int level) {
         boolean commands = COMMAND.matcher(text.text()).find();
         return !commands && StatementText.isScript(text, dialects, file.path())
-                ? Stream.of(SqlText.builder().append(comments).append(text).build())
+                ? Stream.of(SqlText.concat(comments, text))
                 : statementsInCommands(text, comments, level + 1);
     }
 
@@ -76,10 +76,7 @@ public final class ShellStatements {
                             file,
                             script.sourceOffset(parsed.end()),
                             script.sourceOffset(script.length()),
-                            SqlText.builder()
-                                    .append(Region.of(file).comments())
-                                    .append(above)
-                                    .build())
+                            SqlText.concat(Region.of(file).comments(), above))
                     .unread(
                             UnreadPart.Kind.UNKNOWN,
                             script.text().substring(parsed.end()),
@@ -88,11 +85,9 @@ public final class ShellStatements {
                             "Move the SQL to a .sql file."));
         }
         return parsed.words().stream().flatMap(word -> {
-            SqlText comments = SqlText.builder()
-                    .append(above)
-                    .append(LineComments.before(script.text(), word.command(), "#")
-                            .within(script))
-                    .build();
+            SqlText comments = SqlText.concat(
+                    above,
+                    LineComments.before(script.text(), word.command(), "#").within(script));
             return statements(word.text().within(script), comments, level);
         });
     }

@@ -81,7 +81,7 @@ public final class ValueFiles {
             List<SqlText> values, Predicate<SqlText> isStatement, UnaryOperator<SqlText> comments) {
         return values.stream()
                 .filter(isStatement)
-                .map(value -> prepend(comments.apply(value), value))
+                .map(value -> SqlText.concat(comments.apply(value), value))
                 .toList();
     }
 
@@ -100,14 +100,10 @@ public final class ValueFiles {
      * parser's depth limit.
      */
     private static void collect(DocumentNode node, SqlText above, Predicate<SqlText> isStatement, List<SqlText> found) {
-        SqlText comments = prepend(above, node.comments());
+        SqlText comments = SqlText.concat(above, node.comments());
         Stream.concat(node.attributes().values().stream(), Stream.of(node.text()))
                 .filter(isStatement)
-                .forEach(value -> found.add(prepend(comments, value)));
+                .forEach(value -> found.add(SqlText.concat(comments, value)));
         node.children().forEach(child -> collect(child, comments, isStatement, found));
-    }
-
-    private static SqlText prepend(SqlText comments, SqlText text) {
-        return SqlText.builder().append(comments).append(text).build();
     }
 }
