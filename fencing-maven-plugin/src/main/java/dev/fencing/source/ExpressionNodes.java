@@ -37,7 +37,6 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.WrittenType;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.JavaLiteral;
 import java.util.ArrayDeque;
@@ -65,10 +64,7 @@ final class ExpressionNodes {
     }
 
     Expression expression(Node node) {
-        Node inner = node;
-        while (inner instanceof EnclosedExpr enclosed) {
-            inner = enclosed.getInner();
-        }
+        Node inner = withoutParentheses(node);
         if (depth >= DEEPEST) {
             return new Expression.TooDeep(offsets.span(inner));
         }
@@ -82,6 +78,14 @@ final class ExpressionNodes {
 
     List<Expression> expressions(List<? extends Node> nodes) {
         return nodes.stream().map(this::expression).toList();
+    }
+
+    private static Node withoutParentheses(Node node) {
+        Node inner = node;
+        while (inner instanceof EnclosedExpr enclosed) {
+            inner = enclosed.getInner();
+        }
+        return inner;
     }
 
     private Expression unwrapped(Node node) {
@@ -187,10 +191,7 @@ final class ExpressionNodes {
         Optional<? extends Node> at = Optional.of(last);
         while (at.isPresent() && at.get() instanceof MethodCallExpr call) {
             chain.push(call);
-            at = call.getScope();
-            while (at.isPresent() && at.get() instanceof EnclosedExpr enclosed) {
-                at = Optional.of(enclosed.getInner());
-            }
+            at = call.getScope().map(ExpressionNodes::withoutParentheses);
         }
         Optional<Expression> receiver = at.map(this::expression);
         for (MethodCallExpr call : chain) {
@@ -221,10 +222,7 @@ final class ExpressionNodes {
         Node at = last;
         while (at instanceof BinaryExpr binary && binary.getOperator() == last.getOperator()) {
             operands.push(binary.getRight());
-            at = binary.getLeft();
-            while (at instanceof EnclosedExpr enclosed) {
-                at = enclosed.getInner();
-            }
+            at = withoutParentheses(binary.getLeft());
         }
         operands.push(at);
         List<Expression> read = expressions(new ArrayList<>(operands));
@@ -244,7 +242,6 @@ final class ExpressionNodes {
     }
 
     private static Expression pattern(Span span, Type type, String name, List<Expression> components) {
-        return new Expression.TypePattern(
-                span, new WrittenType(StatementNodes.written(type), StatementNodes.arguments(type)), name, components);
+        return new Expression.TypePattern(span, StatementNodes.type(type), name, components);
     }
 }

@@ -315,7 +315,7 @@ final class StatementNodes {
                 .toList();
     }
 
-    static WrittenType type(ClassOrInterfaceType type) {
+    static WrittenType type(Type type) {
         return new WrittenType(written(type), arguments(type));
     }
 

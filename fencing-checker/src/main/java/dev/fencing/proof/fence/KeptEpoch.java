@@ -73,10 +73,7 @@ public final class KeptEpoch {
     }
 
     private boolean keeps(Write.OnExisting onExisting) {
-        if (onExisting instanceof Write.OnExisting.Updates updates) {
-            return keeps(updates.assignments());
-        }
-        return !(onExisting instanceof Write.OnExisting.Assigns assigns) || keeps(assigns.assignments());
+        return !(onExisting instanceof Write.OnExisting.Upsert upsert) || keeps(upsert.assignments());
     }
 
     private boolean keeps(Write.Branch branch) {

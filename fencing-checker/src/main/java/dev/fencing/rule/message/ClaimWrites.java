@@ -113,13 +113,9 @@ public final class ClaimWrites {
     }
 
     static boolean mentionsAttempts(List<Tokens> clauses) {
-        return mentions(clauses, ATTEMPTS);
-    }
-
-    private static boolean mentions(List<Tokens> clauses, Pattern words) {
         return clauses.stream()
                 .flatMap(clause -> clause.list().stream())
-                .anyMatch(token -> words.matcher(token.value()).find());
+                .anyMatch(token -> ATTEMPTS.matcher(token.value()).find());
     }
 
     private static Stream<Tokens> assignedValues(Write write, String column) {

@@ -74,8 +74,7 @@ final class MergeParser {
         if (source == end || code.isAny(source, "WHEN", "THEN")) {
             return false;
         }
-        context.add(new Write.NeverFenced(
-                code.part(verb, end), context.writeScope(), context.target(table, Optional.empty()), "MERGE … KEY"));
+        BulkWriteParser.addNeverFenced(context, verb, end, table, "MERGE … KEY");
         return true;
     }
 

@@ -47,11 +47,7 @@ final class UnseenTables {
     private static final Pattern BEFORE_NAME =
             Pattern.compile("(?i)(?:[\"`]|\\b(?:exists|" + String.join("|", BEFORE_TABLE) + ")\\s++)(?:\\w++\\.)?\\z");
 
-    private final Map<String, Chars> texts;
-
-    private UnseenTables(Map<String, Chars> texts) {
-        this.texts = texts;
-    }
+    private UnseenTables() {}
 
     /**
      * Returns the warnings.
@@ -69,11 +65,10 @@ final class UnseenTables {
             Set<TableName> fencedWrites,
             Map<String, Chars> texts,
             FrontEnd frontEnd) {
-        UnseenTables unseen = new UnseenTables(texts);
         List<String> said = new ArrayList<>();
         Collection<TableName> missing =
-                unseen.unseen(declared.names()).stream().filter(exists.negate()).toList();
-        Set<String> used = missing.isEmpty() ? Set.of() : unseen.tablesOfTexts();
+                unseen(declared.names(), texts).stream().filter(exists.negate()).toList();
+        Set<String> used = missing.isEmpty() ? Set.of() : tablesOfTexts(texts);
         for (TableName table : missing) {
             said.add("No scanned file mentions the declared table " + table + ": "
                     + Misspellings.nearest(table.name(), used)
@@ -98,7 +93,7 @@ final class UnseenTables {
     }
 
     /** Returns the tables that no input mentions, sorted by name. */
-    private Collection<TableName> unseen(Collection<TableName> tables) {
+    private static Collection<TableName> unseen(Collection<TableName> tables, Map<String, Chars> texts) {
         TreeSet<TableName> unseen = new TreeSet<>(Comparator.comparing(TableName::toString));
         // Only names that are a single word can be searched for.
         tables.stream().filter(table -> WORD.matcher(table.name()).matches()).forEach(unseen::add);
@@ -165,7 +160,7 @@ final class UnseenTables {
     }
 
     /** Returns the sorted names that the inputs use as tables, from which a correction is suggested. */
-    private Set<String> tablesOfTexts() {
+    private static Set<String> tablesOfTexts(Map<String, Chars> texts) {
         return texts.values().parallelStream()
                 .flatMap(text -> tablesIn(withoutAnnotations(text)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
