@@ -83,6 +83,16 @@ public final class Scanner {
                 && text.regionMatches(true, start, word, 0, word.length());
     }
 
+    /** Returns whether the current token is one of the given unquoted words, ignoring case. */
+    public boolean isAnyWord(String... words) {
+        for (String word : words) {
+            if (isWord(word)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public boolean isSymbol(char symbol) {
         return kind == TokenKind.SYMBOL && end - start == 1 && text.charAt(start) == symbol;
     }

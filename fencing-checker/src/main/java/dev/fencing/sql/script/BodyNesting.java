@@ -166,13 +166,8 @@ final class BodyNesting {
         if (scanner.isWord("TRIGGER")) {
             unit = Unit.TRIGGER;
         } else if (bodies == Dialect.Bodies.TRIGGERS) {
-            unit = words > MAX_HEADER_WORDS
-                            || scanner.isWord("TABLE")
-                            || scanner.isWord("VIEW")
-                            || scanner.isWord("INDEX")
-                    ? Unit.PLAIN
-                    : unit;
-        } else if (scanner.isWord("FUNCTION") || scanner.isWord("PROCEDURE") || scanner.isWord("PROC")) {
+            unit = words > MAX_HEADER_WORDS || scanner.isAnyWord("TABLE", "VIEW", "INDEX") ? Unit.PLAIN : unit;
+        } else if (scanner.isAnyWord("FUNCTION", "PROCEDURE", "PROC")) {
             unit = Unit.ROUTINE;
             header = true;
         } else if (scanner.isWord("EVENT")) {
@@ -188,13 +183,7 @@ final class BodyNesting {
     }
 
     private boolean endsHeader(Scanner scanner) {
-        return words > MAX_HEADER_WORDS
-                || scanner.isWord("TABLE")
-                || scanner.isWord("VIEW")
-                || scanner.isWord("INDEX")
-                || scanner.isWord("SEQUENCE")
-                || scanner.isWord("USER")
-                || scanner.isWord("SCHEMA");
+        return words > MAX_HEADER_WORDS || scanner.isAnyWord("TABLE", "VIEW", "INDEX", "SEQUENCE", "USER", "SCHEMA");
     }
 
     private void acceptBodyWord(Scanner scanner) {
@@ -261,21 +250,11 @@ final class BodyNesting {
     }
 
     private static boolean isCursor(Scanner scanner) {
-        return scanner.isWord("CURSOR")
-                || scanner.isWord("BINARY")
-                || scanner.isWord("INSENSITIVE")
-                || scanner.isWord("SCROLL")
-                || scanner.isWord("NO");
+        return scanner.isAnyWord("CURSOR", "BINARY", "INSENSITIVE", "SCROLL", "NO");
     }
 
     private void transaction(Scanner scanner) {
-        if (scanner.isWord("WORK")
-                || scanner.isWord("ISOLATION")
-                || scanner.isWord("READ")
-                || scanner.isWord("DEFERRED")
-                || scanner.isWord("IMMEDIATE")
-                || scanner.isWord("EXCLUSIVE")
-                || scanner.isWord("CONCURRENT")) {
+        if (scanner.isAnyWord("WORK", "ISOLATION", "READ", "DEFERRED", "IMMEDIATE", "EXCLUSIVE", "CONCURRENT")) {
             notABlock();
         }
     }

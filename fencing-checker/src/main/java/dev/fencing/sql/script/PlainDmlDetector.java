@@ -30,12 +30,7 @@ final class PlainDmlDetector {
 
     /** Starts a statement at the scanner's current token. */
     void begin(Scanner at) {
-        possible = at.isWord("INSERT")
-                || at.isWord("REPLACE")
-                || at.isWord("UPDATE")
-                || at.isWord("DELETE")
-                || at.isWord("MERGE")
-                || at.isWord("COPY");
+        possible = at.isAnyWord("INSERT", "REPLACE", "UPDATE", "DELETE", "MERGE", "COPY");
         variable = false;
     }
 

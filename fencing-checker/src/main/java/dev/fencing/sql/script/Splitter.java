@@ -50,10 +50,7 @@ final class Splitter {
 
     private void token() {
         if (scanner.isSymbol(';') && client.delimiter().isEmpty() && body.semicolonEnds()) {
-            boolean data = fromStdin;
-            if (!finishBeforeData(data)) {
-                finish();
-            }
+            finishBeforeData(fromStdin);
             return;
         }
         if (first >= 0 && implicitBoundaries.begins(scanner)) {
@@ -101,9 +98,7 @@ final class Splitter {
                 last = command.end();
                 boolean data = client.copiesFromStdin(first, last);
                 scanner.moveTo(last);
-                if (!finishBeforeData(data)) {
-                    finish();
-                }
+                finishBeforeData(data);
                 return true;
             }
         }
@@ -112,17 +107,14 @@ final class Splitter {
         return true;
     }
 
-    private boolean finishBeforeData(boolean data) {
-        if (!data) {
-            return false;
-        }
-        int end = client.endOfData(scanner.end);
+    private void finishBeforeData(boolean data) {
+        int end = data ? client.endOfData(scanner.end) : -1;
         if (end < 0) {
-            return false;
+            finish();
+        } else {
+            add(true);
+            scanner.moveTo(end);
         }
-        add(true);
-        scanner.moveTo(end);
-        return true;
     }
 
     private void finish() {
