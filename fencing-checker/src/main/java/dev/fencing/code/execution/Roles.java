@@ -21,16 +21,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Reads from annotations and signatures whether code belongs to a job or to a writer that is not a job. */
-public final class Roles {
+public record Roles(ProgramIndex module) {
 
     static final Set<String> CLAIMS =
             Set.of(FencingRuntime.TOKEN, FencingRuntime.CLAIM, FencingRuntime.EXECUTION, FencingRuntime.TRANSACTION);
-
-    private final ProgramIndex module;
-
-    public Roles(ProgramIndex module) {
-        this.module = module;
-    }
 
     /** Returns the tables that {@code @NonJobWriter} declares on a method or around it, each with its reason. */
     public Map<TableName, String> nonJobTables(Known in, Optional<Method> method) {

@@ -33,31 +33,18 @@ public record Write(
         Optional<Indirection> indirection,
         List<StatementDigest> statements) {
 
-    /** Creates a write that names no statement. */
-    public Write(
-            Expression at,
-            Reach reach,
-            Rule rule,
-            String subject,
-            Optional<WriteSite> site,
-            Optional<Finding> ofStatement,
-            Optional<StatementDigest> sql,
-            Optional<Indirection> indirection) {
+    /** Creates a write that has no SQL in the sources. */
+    public Write(Expression at, Reach reach, Rule rule, String subject, Optional<WriteSite> site) {
         this(
                 at,
                 reach,
                 rule,
                 subject,
                 site,
-                ofStatement,
-                sql,
-                indirection,
-                sql.stream().toList());
-    }
-
-    /** Creates a write that has no SQL in the sources. */
-    public Write(Expression at, Reach reach, Rule rule, String subject, Optional<WriteSite> site) {
-        this(at, reach, rule, subject, site, Optional.empty(), Optional.empty(), site.flatMap(WriteSite::indirection));
+                Optional.empty(),
+                Optional.empty(),
+                site.flatMap(WriteSite::indirection),
+                List.of());
     }
 
     /** Creates a write that is not listed in the report here. */

@@ -45,9 +45,9 @@ final class ClaimResultCheck {
         this.method = body.place().method().orElseThrow();
         this.summaries = summaries;
         this.values = values;
-        this.claims = steps.claims(body);
+        this.claims = steps.of(body).claims();
         this.steps = steps;
-        this.reads = claims.isEmpty() ? List.of() : steps.reads(body);
+        this.reads = claims.isEmpty() ? List.of() : steps.of(body).reads();
     }
 
     void check() {

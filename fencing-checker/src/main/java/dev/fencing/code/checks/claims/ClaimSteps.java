@@ -84,8 +84,7 @@ final class ClaimSteps {
      */
     record Acknowledgement(Expression.Call call, RowKeys keys, boolean isLast) {}
 
-    private record Steps(
-            List<Claim> claims, List<Read> reads, List<Lock> locks, List<Acknowledgement> acknowledgements) {
+    record Steps(List<Claim> claims, List<Read> reads, List<Lock> locks, List<Acknowledgement> acknowledgements) {
         Steps() {
             this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         }
@@ -106,27 +105,11 @@ final class ClaimSteps {
         this.summaries = summaries;
     }
 
-    List<Claim> claims(MethodState body) {
-        return of(body).claims();
-    }
-
-    List<Read> reads(MethodState body) {
-        return of(body).reads();
-    }
-
-    List<Lock> locks(MethodState body) {
-        return of(body).locks();
-    }
-
-    List<Acknowledgement> acknowledgements(MethodState body) {
-        return of(body).acknowledgements();
-    }
-
     boolean hasTables() {
         return !declarations.claims().isEmpty();
     }
 
-    private Steps of(MethodState body) {
+    Steps of(MethodState body) {
         // A recursive call finds no steps.
         Steps earlier = known.putIfAbsent(body, new Steps());
         if (earlier != null) {

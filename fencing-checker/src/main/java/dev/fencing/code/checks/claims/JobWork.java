@@ -54,7 +54,7 @@ final class JobWork {
 
     /** Whether a call runs one statement that ends a claim, and does no other work. */
     boolean onlyEndsClaim(MethodState body, Expression call) {
-        List<ClaimSteps.Acknowledgement> here = steps.acknowledgements(body).stream()
+        List<ClaimSteps.Acknowledgement> here = steps.of(body).acknowledgements().stream()
                 .filter(each -> each.call().span().equals(call.span()))
                 .toList();
         return !here.isEmpty()
@@ -108,7 +108,7 @@ final class JobWork {
                         && runner.arguments().stream()
                                 .anyMatch(each -> Lambdas.isClosure(each)
                                         && each.span().contains(code.span())
-                                        && steps.acknowledgements(body).stream()
+                                        && steps.of(body).acknowledgements().stream()
                                                 .anyMatch(step -> each.span()
                                                         .contains(step.call().span()))));
         return !isJudged && is(body, code) && !prepares(body, code, acknowledgement);

@@ -93,10 +93,10 @@ public final class LastAcknowledgements {
     private boolean checksEach(MethodState body, Expression over, Span iteration) {
         String element = new KeyNames(body).of(over);
         List<RowKeys> checked = Stream.concat(
-                        steps.acknowledgements(body).stream()
+                        steps.of(body).acknowledgements().stream()
                                 .filter(each -> iteration.contains(each.call().span()))
                                 .map(ClaimSteps.Acknowledgement::keys),
-                        steps.locks(body).stream()
+                        steps.of(body).locks().stream()
                                 .filter(each -> iteration.contains(each.call().span()))
                                 .map(ClaimSteps.Lock::keys))
                 .toList();
@@ -192,11 +192,11 @@ public final class LastAcknowledgements {
 
     /** Whether a call gets its job, or the ticket that it presents, from a claim in some code. */
     private boolean claimsItself(MethodState body, Statement code, Expression call) {
-        Set<Span> claims = steps.claims(body).stream()
+        Set<Span> claims = steps.of(body).claims().stream()
                 .map(claim -> claim.call().span())
                 .filter(code.span()::contains)
                 .collect(Collectors.toSet());
-        Stream<Span> tickets = steps.claims(body).stream()
+        Stream<Span> tickets = steps.of(body).claims().stream()
                 .filter(claim ->
                         claims.contains(claim.call().span()) && !claim.tickets().isEmpty())
                 .flatMap(claim -> claim.call().arguments().stream())

@@ -57,8 +57,8 @@ final class WonClaims {
         this.summaries = summaries;
         this.values = new ClaimValues(body).traced().orElseThrow();
         this.names = new KeyNames(body);
-        this.claims = steps.claims(body);
-        this.reads = claims.isEmpty() ? List.of() : steps.reads(body);
+        this.claims = steps.of(body).claims();
+        this.reads = claims.isEmpty() ? List.of() : steps.of(body).reads();
         this.computed = new ClaimedEpochs(body, values, claims, reads).computed();
         this.active = new HashSet<>(callers);
         active.add(body.types().member());
@@ -272,7 +272,7 @@ final class WonClaims {
     /** A claim changes every row that its transaction has locked, if it only repeats conditions of that query. */
     private boolean findsLockedRows(ClaimSteps.Claim claim) {
         return !claim.keys().values().isEmpty()
-                && steps.locks(body).stream()
+                && steps.of(body).locks().stream()
                         .anyMatch(lock -> claim.keys().names().allMatch(name -> name.startsWith(names.of(lock.call())))
                                 && claim.keys().onlyRepeats(lock.keys())
                                 && values.holdsLocks(lock.call(), claim.call()));

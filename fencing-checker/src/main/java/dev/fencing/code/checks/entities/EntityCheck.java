@@ -39,21 +39,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks entity mappings, and records the writes of derived repository methods. */
-public final class EntityCheck {
+public record EntityCheck(ProgramIndex module, Declarations declarations) {
 
     private static final Set<String> CASCADES =
             Set.of("ALL", "REMOVE", "MERGE", "DELETE", "DELETE_ORPHAN", "SAVE_UPDATE");
 
     public static final String REMOVE_CASCADE =
             "Remove the cascade and orphanRemoval, and write the child rows explicitly.";
-
-    private final ProgramIndex module;
-    private final Declarations declarations;
-
-    public EntityCheck(ProgramIndex module, Declarations declarations) {
-        this.module = module;
-        this.declarations = declarations;
-    }
 
     /** Checks an entity of a table with an epoch column. {@code flushed} is whether it has a fenced custom update. */
     public void type(MethodState body, Known known, boolean flushed) {

@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,17 +46,10 @@ public final class UnlockedReadCheck {
     private final EntityQueries queries;
     private final EntityLoads entities;
     private final MethodSummaries summaries;
-    private final Predicate<CallSite> isFollowed;
     private final Fixpoint<Callee, RowAccess> ofCallees = new Fixpoint<>(this::accessesIn);
     private final Fixpoint<TaintedCall, Boolean> storing = new Fixpoint<>(call -> Set.of(storesArgument(call)));
 
     public UnlockedReadCheck(OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries) {
-        this(orm, queries, summaries, summaries::sharesClaim);
-    }
-
-    public UnlockedReadCheck(
-            OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries, Predicate<CallSite> isFollowed) {
-        this.isFollowed = isFollowed;
         this.declarations = orm.declarations();
         this.queries = queries;
         this.entities = new EntityLoads(orm);
@@ -173,7 +165,8 @@ public final class UnlockedReadCheck {
     }
 
     private boolean storesInCallee(MethodState body, Expression expression, Taint taint, TableName table) {
-        Optional<Callee> callee = body.site(expression).filter(isFollowed).flatMap(CallSite::callee);
+        Optional<Callee> callee =
+                body.site(expression).filter(summaries::sharesClaim).flatMap(CallSite::callee);
         Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
         if (method.isEmpty() || !(expression instanceof Expression.Call call)) {
             return false;

@@ -30,13 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Applies {@code @NonJobWriter} declarations to SQL, and validates them. */
-public final class NonJobWriters {
-
-    private final ProgramIndex module;
-
-    public NonJobWriters(ProgramIndex module) {
-        this.module = module;
-    }
+public record NonJobWriters(ProgramIndex module) {
 
     /** Returns the tables that are declared for SQL at this position, each with its reason. */
     Map<TableName, String> at(MethodState body, SqlUse use) {

@@ -88,7 +88,8 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
                                         Optional.empty(),
                                         Optional.empty(),
                                         digest,
-                                        site.indirection()))));
+                                        site.indirection(),
+                                        digest.stream().toList()))));
     }
 
     private void record(
@@ -112,17 +113,17 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
                 .ifPresent(table -> writes.add(
                         at.member(),
                         new Write(
-                                        at.at(),
-                                        writes.reach(at, table).of(open),
-                                        alone.map(Finding::rule)
-                                                .filter(Rule.IndirectWrite::equals)
-                                                .orElse(Rule.UnfencedWrite),
-                                        subject(use, site),
-                                        Optional.of(site),
-                                        alone,
-                                        digest,
-                                        site.indirection())
-                                .running(digest(use, text).stream().toList())));
+                                at.at(),
+                                writes.reach(at, table).of(open),
+                                alone.map(Finding::rule)
+                                        .filter(Rule.IndirectWrite::equals)
+                                        .orElse(Rule.UnfencedWrite),
+                                subject(use, site),
+                                Optional.of(site),
+                                alone,
+                                digest,
+                                site.indirection(),
+                                digest(use, text).stream().toList())));
     }
 
     private Optional<StatementDigest> digest(SqlUse use, Alternative text) {

@@ -29,15 +29,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the repositories through which Spring Data REST writes fenced tables. */
-public final class RestExports {
-
-    private final ProgramIndex module;
-    private final FencedEntities entities;
-
-    public RestExports(ProgramIndex module, FencedEntities entities) {
-        this.module = module;
-        this.entities = entities;
-    }
+public record RestExports(ProgramIndex module, FencedEntities entities) {
 
     /**
      * Returns the findings to report at this type. A repository with {@code @RepositoryRestResource} is reported at
