@@ -1,9 +1,7 @@
 package dev.fencing.code.cfg;
 
-import java.util.ArrayDeque;
+import dev.fencing.budget.Worklist;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,17 +48,10 @@ public final class Node {
 
     /** Returns the nodes that can follow an edge of this node without an exception or another loop iteration. */
     public Set<Node> reachableBy(Edge.Kind kind) {
-        Set<Node> reached = new LinkedHashSet<>();
-        Deque<Node> pending = new ArrayDeque<>();
-        successor(kind).ifPresent(pending::push);
-        while (!pending.isEmpty()) {
-            Node next = pending.pop();
-            if (reached.add(next)) {
-                next.outgoing.stream()
+        return Worklist.closure(
+                successor(kind).stream().toList(),
+                next -> next.outgoing.stream()
                         .filter(edge -> edge.kind() != Edge.Kind.EXCEPTION && !edge.isBackEdge())
-                        .forEach(edge -> pending.push(edge.to()));
-            }
-        }
-        return reached;
+                        .map(Edge::to));
     }
 }

@@ -6,6 +6,7 @@ import dev.fencing.code.resolve.CompiledPackage;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -275,8 +275,7 @@ public final class ClassPath implements Outside {
 
     private static List<String> tables(Annotation annotation) {
         return annotation.value("value").stream()
-                .flatMap(
-                        value -> value instanceof Expression.Array array ? array.elements().stream() : Stream.of(value))
+                .flatMap(value -> Trees.elements(value).stream())
                 .map(each -> ((Expression.Text) each).text().text())
                 .toList();
     }

@@ -76,7 +76,7 @@ final class MethodVariables {
     }
 
     Stream<Expression.Call> calls() {
-        return expressions().stream().filter(Expression.Call.class::isInstance).map(Expression.Call.class::cast);
+        return scopes.nodes(Expression.Call.class);
     }
 
     Optional<LocalVariable> variable(Expression name) {

@@ -355,7 +355,7 @@ public final class PathCheck {
     }
 
     private static String table(Route route) {
-        return route.step().reach().table().name().toString();
+        return route.step().table();
     }
 
     /** Lists a write if all of its paths are accepted. A rejected path is listed where it is reported. */
@@ -399,7 +399,7 @@ public final class PathCheck {
             case REJECTED -> EntryPoint.Status.UNFENCED;
         };
         return new EntryPoint(
-                step.reach().table().name().toString(),
+                step.table(),
                 PathMessages.name(step.member()),
                 PathMessages.kind(path.start()),
                 allowed ? EntryPoint.Status.ALLOWED : status,

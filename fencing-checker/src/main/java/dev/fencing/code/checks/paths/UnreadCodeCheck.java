@@ -7,6 +7,7 @@ import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.Demand;
@@ -33,9 +34,7 @@ public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
     }
 
     private void check(Member member, Expression.Text why, FileFindings findings) {
-        Optional<String> table = paths.steps(member).stream()
-                .map(step -> step.reach().table().name().toString())
-                .findFirst();
+        Optional<String> table = paths.steps(member).stream().map(Step::table).findFirst();
         if (table.isPresent() || mayRunSql(graph.body(member))) {
             Problem problem = new Problem(
                     Rule.UnverifiableWrite,

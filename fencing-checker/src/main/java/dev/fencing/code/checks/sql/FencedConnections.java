@@ -57,10 +57,7 @@ final class FencedConnections {
             BodyTypes types = BodyTypes.in(module, member);
             types.syntax().expressions().forEach(each -> bodies.put(each, types));
         }
-        List<Expression.Call> calls = scopes.expressions().stream()
-                .filter(Expression.Call.class::isInstance)
-                .map(Expression.Call.class::cast)
-                .toList();
+        List<Expression.Call> calls = scopes.nodes(Expression.Call.class).toList();
         scopes.variables().forEach(this::connect);
         scopes.expressions().forEach(this::connect);
         connectParameters(calls);
@@ -197,9 +194,8 @@ final class FencedConnections {
     private void connectParameters(List<Expression.Call> calls) {
         Map<String, List<Expression.Call>> byName =
                 calls.stream().collect(Collectors.groupingBy(Expression.Call::name));
-        Set<String> referenced = scopes.expressions().stream()
-                .filter(Expression.Reference.class::isInstance)
-                .map(each -> ((Expression.Reference) each).name())
+        Set<String> referenced = scopes.nodes(Expression.Reference.class)
+                .map(Expression.Reference::name)
                 .collect(Collectors.toSet());
         for (Method method : scopes.nodes(Method.class).toList()) {
             List<Parameter> parameters = method.parameters();
