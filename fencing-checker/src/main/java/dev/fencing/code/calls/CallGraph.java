@@ -165,7 +165,7 @@ public final class CallGraph {
             return all.stream()
                     .filter(each -> all.stream()
                             .noneMatch(other -> !other.className().equals(each.className())
-                                    && module.withSupertypes(other.className()).contains(each.className())))
+                                    && module.isSubtype(other.className(), each.className())))
                     .toList();
         });
     }
@@ -211,8 +211,7 @@ public final class CallGraph {
                                 module.implementations().named(type).stream(),
                                 Entities.of(module).below(type).stream().map(Entity::in))
                         .map(each -> each.type().qualifiedName())
-                        .filter(each -> !each.equals(type)
-                                && module.withSupertypes(each).contains(type))
+                        .filter(each -> !each.equals(type) && module.isSubtype(each, type))
                         .distinct();
     }
 

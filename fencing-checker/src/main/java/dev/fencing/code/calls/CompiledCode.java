@@ -44,10 +44,10 @@ public final class CompiledCode {
                 .flatMap(each -> each
                         .users(
                                 name,
-                                owner -> module.withSupertypes(owner).contains(type)
+                                owner -> module.isSubtype(owner, type)
                                         || (graph.isApplication(owner)
                                                 && !name.equals(BodySyntax.CONSTRUCTOR)
-                                                && module.withSupertypes(type).contains(owner)))
+                                                && module.isSubtype(type, owner)))
                         .stream()));
     }
 

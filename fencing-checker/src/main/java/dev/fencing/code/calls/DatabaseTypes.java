@@ -138,7 +138,7 @@ public final class DatabaseTypes {
                         .map(DatabaseTypes::packageOf)
                         .collect(Collectors.toSet()));
         return using.contains(packageOf(type))
-                || (!using.isEmpty() && module.withSupertypes(type).contains("java.lang.annotation.Annotation"));
+                || (!using.isEmpty() && module.isSubtype(type, "java.lang.annotation.Annotation"));
     }
 
     private static String packageOf(String type) {

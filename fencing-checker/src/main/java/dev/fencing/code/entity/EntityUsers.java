@@ -99,8 +99,7 @@ record EntityUsers(CallGraph graph, FencedEntities entities, EntityChanges chang
     /** The compiler's answer rules out most namesakes, and costs nothing. */
     private boolean mayDeclare(String owner, KnownField known) {
         String type = known.in().type().qualifiedName();
-        return graph.withSubtypes(type)
-                .anyMatch(each -> graph.module().withSupertypes(each).contains(owner));
+        return graph.withSubtypes(type).anyMatch(each -> graph.module().isSubtype(each, owner));
     }
 
     /** Returns the members that may set any field by reflection or generated code. */

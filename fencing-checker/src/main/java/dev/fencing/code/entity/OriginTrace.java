@@ -129,8 +129,7 @@ final class OriginTrace {
                 }
             } else if ((types.mayHoldEntity(type) && types.mayBeChanged(body.type(step.value()), change))
                     || body.type(step.value()).arguments().size() > 1) {
-                boolean narrower = change.depth() != Depth.REACHABLE
-                        && module.withSupertypes(type).contains(change.entity());
+                boolean narrower = change.depth() != Depth.REACHABLE && module.isSubtype(type, change.entity());
                 visit(step.value(), narrower ? change.of(type) : change);
             }
         }

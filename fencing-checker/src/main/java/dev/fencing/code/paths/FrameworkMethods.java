@@ -159,8 +159,7 @@ final class FrameworkMethods {
                         .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
                         .isPresent();
         return isPlainInterface
-                ? graph.compiled().repositories().stream()
-                        .filter(each -> module.withSupertypes(each).contains(port))
+                ? graph.compiled().repositories().stream().filter(each -> module.isSubtype(each, port))
                 : Stream.empty();
     }
 
@@ -174,7 +173,7 @@ final class FrameworkMethods {
                 && targets.stream()
                         .noneMatch(each -> hierarchy.contains(each.className())
                                 ? isDeclared(each, type)
-                                : module.withSupertypes(each.className()).contains(type)
+                                : module.isSubtype(each.className(), type)
                                         ? !isGenerated(each) && isDeclared(each, each.className())
                                         : each.hasBody()
                                                 && (!isPort || each.className().endsWith("Impl")))

@@ -99,6 +99,6 @@ record Receivers(CallGraph graph) {
     }
 
     private boolean isSubtype(String type, String of) {
-        return graph.module().withSupertypes(type).contains(of);
+        return graph.module().isSubtype(type, of);
     }
 }

@@ -229,10 +229,9 @@ final class TypeArguments {
                         // An interface without type arguments, as in class Parcels extends Store<Parcel> implements
                         // ParcelStore.
                         graph.subtypes(name)
-                                .filter(heir -> module.withSupertypes(heir).contains(receiver.name())
-                                        && !module.withSupertypes(receiver.name())
-                                                .contains(name)
-                                        && !module.withSupertypes(name).contains(receiver.name()))
+                                .filter(heir -> module.isSubtype(heir, receiver.name())
+                                        && !module.isSubtype(receiver.name(), name)
+                                        && !module.isSubtype(name, receiver.name()))
                                 .map(heir -> generics.argument(StaticType.of(heir), owner.get(), variable)
                                         .orElse(StaticType.ANY))
                                 .toList());

@@ -66,7 +66,7 @@ final class WriteSigns {
             return counts
                     || result.name().equals("boolean")
                     || !subjects.ofClass(result.name()).isEmpty()
-                    || (forEffect && !module.withSupertypes(body.owner(call)).contains(result.name()));
+                    || (forEffect && !module.isSubtype(body.owner(call), result.name()));
         }
         return (counts && !call.arguments().isEmpty())
                 || (Conventions.creates(call.name())

@@ -63,9 +63,8 @@ public record WrittenObjects(CallGraph graph) {
                         Stream.iterate(first, each -> !Trees.isThis(each), body::receiver),
                         first instanceof Expression.Call call ? call.arguments().stream() : Stream.empty())
                 .map(each -> body.type(each).content())
-                .filter(type -> writers.stream()
-                        .anyMatch(each ->
-                                graph.module().withSupertypes(each.className()).contains(type.name())))
+                .filter(type ->
+                        writers.stream().anyMatch(each -> graph.module().isSubtype(each.className(), type.name())))
                 .map(type -> ownVariable(member, type))
                 .collect(Collectors.toSet());
         boolean isOperand = variables.size() == 1 && change.depth() != Change.Depth.REACHABLE;

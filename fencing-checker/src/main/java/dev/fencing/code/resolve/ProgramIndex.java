@@ -260,9 +260,14 @@ public final class ProgramIndex {
         return withSupertypes(qualified).stream().anyMatch(wanted);
     }
 
+    /** Whether a type is another type or one of its subtypes. */
+    public boolean isSubtype(String qualified, String of) {
+        return withSupertypes(qualified).contains(of);
+    }
+
     /** Whether one of two classes is the other, or extends it. */
     public boolean areRelated(String one, String other) {
-        return withSupertypes(one).contains(other) || withSupertypes(other).contains(one);
+        return isSubtype(one, other) || isSubtype(other, one);
     }
 
     /** Whether a class is in the sources or on the class path. */

@@ -137,9 +137,7 @@ public final class BodyTypes {
         String inferred = type(value).content().name();
         return alternatives(value)
                 .map(each -> type(each).content())
-                .filter(each -> each.isKnown()
-                        && !each.isAny()
-                        && !module.withSupertypes(each.name()).contains(inferred))
+                .filter(each -> each.isKnown() && !each.isAny() && !module.isSubtype(each.name(), inferred))
                 .distinct()
                 .toList();
     }

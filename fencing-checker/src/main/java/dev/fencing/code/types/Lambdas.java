@@ -96,7 +96,7 @@ public final class Lambdas {
     private boolean mayImplement(BodyTypes types, Expression closure, String type) {
         StaticType target = new LambdaParameters(types).target(closure);
         if (target.isKnown() && !target.isAny()) {
-            return module.withSupertypes(target.name()).contains(type);
+            return module.isSubtype(target.name(), type);
         }
         Optional<Expression.Call> call = types.syntax().consumer(closure);
         if (call.isEmpty()) {
@@ -110,8 +110,7 @@ public final class Lambdas {
         }
         StaticType held = types.isStatic(call.get()) ? new LambdaParameters(types).target(call.get()) : receiver;
         return Containers.takesElement(call.get().name())
-                && (held.element().isAny()
-                        || module.withSupertypes(held.element().name()).contains(type));
+                && (held.element().isAny() || module.isSubtype(held.element().name(), type));
     }
 
     private boolean isOnlyCalled(Mention closure) {

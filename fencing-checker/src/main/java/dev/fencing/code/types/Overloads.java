@@ -127,7 +127,7 @@ record Overloads(BodyTypes types) {
                 || argument.isVariable()
                 || parameter.isVariable()) {
             return Fit.UNKNOWN;
-        } else if (types.module.withSupertypes(given).contains(wanted)) {
+        } else if (types.module.isSubtype(given, wanted)) {
             return Fit.SUBTYPE;
         } else if (isValue(given)) {
             return ofValue(given, wanted);
@@ -146,7 +146,7 @@ record Overloads(BodyTypes types) {
                                 .allMatch(each -> each.contains(".") || types.module.exists(each))
                         : types.module.exists(wanted)
                                 && types.module.withSupertypes(given).stream().allMatch(types.module::exists);
-        return isComplete && !types.module.withSupertypes(wanted).contains(given) ? Fit.NEVER : Fit.UNKNOWN;
+        return isComplete && !types.module.isSubtype(wanted, given) ? Fit.NEVER : Fit.UNKNOWN;
     }
 
     private static Fit ofValue(String given, String wanted) {

@@ -96,7 +96,7 @@ final class TypeInference {
                 || certain.isAny()
                 || (certain.isVariable() && inferred.isKnown() && !inferred.guessed())) {
             return inferred.equals(StaticType.FOREIGN) && certain.isVariable() ? certain : inferred;
-        } else if (module.withSupertypes(inferred.name()).contains(certain.name())
+        } else if (module.isSubtype(inferred.name(), certain.name())
                 && !(inferred.guessed() && inferred.isContainer())) {
             return new StaticType(inferred.name(), inferred.arguments(), inferred.variable(), false);
         }

@@ -222,8 +222,7 @@ public record Usages(ProgramIndex module) {
                 || Names.simple(owner).equals(receiver)
                 || module.areRelated(receiver, owner)
                 || module.implementations().named(owner).stream()
-                        .anyMatch(heir -> module.withSupertypes(heir.type().qualifiedName())
-                                .contains(receiver));
+                        .anyMatch(heir -> module.isSubtype(heir.type().qualifiedName(), receiver));
     }
 
     private Optional<Expression> change(Mention use) {

@@ -94,8 +94,7 @@ public final class FencedEntities {
             return List.of();
         }
         return entities.below(type).stream()
-                .filter(each ->
-                        isJpa(each) && module.withSupertypes(each.className()).contains(type))
+                .filter(each -> isJpa(each) && module.isSubtype(each.className(), type))
                 .toList();
     }
 

@@ -33,7 +33,7 @@ final class XmlProperties {
     /** Whether a field may be stored. That of a component always is. */
     boolean maps(Entity entity, Attribute attribute) {
         String type = entity.className();
-        return !module.withSupertypes(type).contains(attribute.owner())
+        return !module.isSubtype(type, attribute.owner())
                 || fields.computeIfAbsent(type, this::stored)
                         .map(names -> names.contains(attribute.name()))
                         .orElse(true);
