@@ -20,13 +20,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 
 /** Lists the jars and folders that javac searches, whichever file manager the build tool or a processor installed. */
-final class SearchPaths {
-
-    private final JavaFileManager files;
-
-    SearchPaths(JavaFileManager files) {
-        this.files = files;
-    }
+record SearchPaths(JavaFileManager files) {
 
     /** The class path and the module path, without the output folder that build tools add to them. */
     Set<Path> dependencies() throws IOException {

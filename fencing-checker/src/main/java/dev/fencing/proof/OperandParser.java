@@ -15,19 +15,13 @@ import java.util.Optional;
  * Parses SQL operands and determines which of them may be the claim's epoch. A column of a derived table is traced to
  * its value, so {@code p.epoch} qualifies in {@code FROM (SELECT :epoch AS epoch) p}.
  */
-public final class OperandParser {
+public record OperandParser(Scope scope) {
 
     /**
      * The maximum number of steps from a column to the value that supplies it. The longest chain in real SQL is in an
      * upsert: {@code EXCLUDED.epoch} comes from {@code v.epoch} of a derived table, which comes from {@code :epoch}.
      */
     private static final int MAX_DISTANCE = 3;
-
-    private final Scope scope;
-
-    public OperandParser(Scope scope) {
-        this.scope = scope;
-    }
 
     public Operand parse(Tokens tokens) {
         return parse(tokens, 0);

@@ -42,15 +42,7 @@ import java.util.stream.Collectors;
  * Runs a task of the Gradle plugin, which bundles this jar. The request is a properties file on standard input, and is
  * no supported format. The exit codes are the command line's, and standard error gets only the reason for a failure.
  */
-final class GradleMain {
-
-    private final GradleBuild build;
-    private final Terminal terminal;
-
-    private GradleMain(GradleBuild build, Terminal terminal) {
-        this.build = build;
-        this.terminal = terminal;
-    }
+record GradleMain(GradleBuild build, Terminal terminal) {
 
     public static void main(String[] arguments) throws IOException {
         Properties request = new Properties();

@@ -12,13 +12,7 @@ import java.util.Optional;
  * The fallback for databases other than PostgreSQL, MySQL, MariaDB and H2. It reads no triggers, routines or views; the
  * tables are still read, by {@link TableReader}.
  */
-final class GenericJdbcCatalogue implements Catalogue {
-
-    private final String product;
-
-    GenericJdbcCatalogue(String product) {
-        this.product = product;
-    }
+record GenericJdbcCatalogue(String product) implements Catalogue {
 
     @Override
     public Dialect dialect() {

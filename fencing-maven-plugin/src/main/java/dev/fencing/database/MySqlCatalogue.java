@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the catalogue of the connection's current MySQL or MariaDB database. */
-final class MySqlCatalogue implements Catalogue {
+record MySqlCatalogue(String dialectName) implements Catalogue {
 
     private static final String VIEWS = """
             SELECT table_schema, table_name, CONCAT('CREATE VIEW `', table_name, '` AS ', view_definition)
@@ -66,15 +66,9 @@ final class MySqlCatalogue implements Catalogue {
      */
     private static final int EVENTS_DISABLED = 1577;
 
-    private final String dialect;
-
-    MySqlCatalogue(String dialect) {
-        this.dialect = dialect;
-    }
-
     @Override
     public Dialect dialect() {
-        return Dialects.named(dialect);
+        return Dialects.named(dialectName);
     }
 
     @Override

@@ -37,7 +37,7 @@ final class CallOrigins {
         this.evaluator = evaluator;
         this.types = EpochTypes.of(body.module());
         this.objects = new EpochObjects(body.module());
-        this.results = new ResultOrigins(body, evaluator);
+        this.results = new ResultOrigins(body, evaluator, types, objects, new EpochResults(body.module()));
     }
 
     FieldOrigins fields() {

@@ -21,21 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the origin of what a call returns, from the summary of its callee or from what libraries do. */
-final class ResultOrigins {
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-    private final EpochTypes types;
-    private final EpochObjects objects;
-    private final EpochResults results;
-
-    ResultOrigins(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.types = EpochTypes.of(body.module());
-        this.objects = new EpochObjects(body.module());
-        this.results = new EpochResults(body.module());
-    }
+record ResultOrigins(
+        MethodState body, ExpressionEvaluator evaluator, EpochTypes types, EpochObjects objects, EpochResults results) {
 
     /** Whether a constructor gives its object another epoch than the claim's. */
     boolean makesForeign(Callee constructor, List<Value> arguments) {

@@ -15,18 +15,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /** Classifies SQL by whether it writes a fenced table and whether its update count matters. */
-public final class WriteClassifier {
-
-    private final SqlParser parser;
-    private final UpdateCountRules outcomes;
-    private final UpdateCountRules outcomesOfQueries;
-
-    public WriteClassifier(SqlParser parser, UpdateCountRules outcomes, UpdateCountRules outcomesOfQueries) {
-        this.parser = parser;
-
-        this.outcomes = outcomes;
-        this.outcomesOfQueries = outcomesOfQueries;
-    }
+public record WriteClassifier(SqlParser parser, UpdateCountRules outcomes, UpdateCountRules outcomesOfQueries) {
 
     /** Whether the update count may reveal a rejection. SQL and entity queries each have their own context. */
     public boolean matters(SqlUse use, Alternative text, WriteContext tables, WriteContext entities) {

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * job's row by key and epoch and locks it against a takeover until the transaction ends, as in {@code WHERE EXISTS
  * (SELECT 1 FROM jobs WHERE id = :id AND epoch = :epoch FOR SHARE)}.
  */
-public final class ClaimCheck {
+public record ClaimCheck(Write.ToTable write, ProofRules rules, Declarations declarations) {
 
     /** Whether a statement checks its claim against the claim table: correctly, incorrectly or not at all. */
     public sealed interface Result {}
@@ -61,16 +61,6 @@ public final class ClaimCheck {
     /** Whether a table's hints keep its rows locked. */
     public static boolean hasLockHint(TableSource source) {
         return source.hasHint(LOCK_HINTS);
-    }
-
-    private final Write.ToTable write;
-    private final ProofRules rules;
-    private final Declarations declarations;
-
-    private ClaimCheck(Write.ToTable write, ProofRules rules, Declarations declarations) {
-        this.write = write;
-        this.rules = rules;
-        this.declarations = declarations;
     }
 
     public static Result of(Write.ToTable write, ProofRules rules, Declarations declarations) {

@@ -19,19 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Proves that an INSERT is fenced, checking the rows that it adds and, for an upsert, the rows that it updates. */
-public final class InsertProof {
-
-    private final Write.Insert insert;
-    private final FencedTable table;
-    private final ProofRules rules;
-    private final Declarations declarations;
-
-    InsertProof(Write.Insert insert, FencedTable table, ProofRules rules, Declarations declarations) {
-        this.insert = insert;
-        this.table = table;
-        this.rules = rules;
-        this.declarations = declarations;
-    }
+public record InsertProof(Write.Insert insert, FencedTable table, ProofRules rules, Declarations declarations) {
 
     Verdict verdict() {
         if (insert.columns().isEmpty() && !hasNoValues()) {

@@ -24,17 +24,7 @@ import java.util.stream.Collectors;
  * {@code Fence.TRANSACTION}. Such a write must run in a fenced transaction or contain a claim check: a subquery that
  * locks the job's row in the claim table and compares its epoch.
  */
-final class ClaimCheckRules {
-
-    private final Declarations declarations;
-    private final SqlOrigin origin;
-    private final EpochBindings bindings;
-
-    ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBindings bindings) {
-        this.declarations = declarations;
-        this.origin = origin;
-        this.bindings = bindings;
-    }
+record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBindings bindings) {
 
     /** Checks a write to a table that is declared with {@code Fence.TRANSACTION} and so has no epoch column. */
     Optional<Diagnostic> transaction(DeclaredWrite write, FencedTable table) {

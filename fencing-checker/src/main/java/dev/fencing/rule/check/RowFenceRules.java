@@ -20,20 +20,8 @@ import java.util.Optional;
  * Reports {@code MissingEpochPredicate}, {@code EpochNotFromClaim} and {@code EpochNotAdvanced}, or
  * {@code IndirectWrite} in a trigger, or {@code UnfencedWrite} for a statement that cannot have a condition.
  */
-final class RowFenceRules {
-
-    private final Declarations declarations;
-    private final SqlOrigin origin;
-    private final EpochBindings bindings;
-    private final ClaimCheckRules claimCheckRules;
-
-    RowFenceRules(
-            Declarations declarations, SqlOrigin origin, EpochBindings bindings, ClaimCheckRules claimCheckRules) {
-        this.declarations = declarations;
-        this.origin = origin;
-        this.bindings = bindings;
-        this.claimCheckRules = claimCheckRules;
-    }
+record RowFenceRules(
+        Declarations declarations, SqlOrigin origin, EpochBindings bindings, ClaimCheckRules claimCheckRules) {
 
     /**
      * Checks a write to a table with an epoch column.

@@ -21,15 +21,7 @@ import java.util.function.Predicate;
  * The rules for SQL that is partly computed at run time: {@code UnverifiableWrite} for an unknown table name, and
  * {@code UnverifiableSql} for an unknown statement.
  */
-final class UnknownTargetRules {
-
-    private final DeclaredTables tables;
-    private final SqlOrigin origin;
-
-    UnknownTargetRules(DeclaredTables tables, SqlOrigin origin) {
-        this.tables = tables;
-        this.origin = origin;
-    }
+record UnknownTargetRules(DeclaredTables tables, SqlOrigin origin) {
 
     /** Reports a write without a constant table name if it may reach a protected table. */
     Optional<PendingResult> check(Step step, Write write, Predicate<DeclaredTable> isProtected) {

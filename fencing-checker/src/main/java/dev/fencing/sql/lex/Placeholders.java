@@ -10,22 +10,12 @@ import dev.fencing.sql.TokenKind;
  * <p>Some styles stand for a value, such as {@code :epoch}, and others for any text, such as {@code %PREFIX%}.
  * {@code ${x}} can be either, depending on its position in the statement.
  */
-final class Placeholders {
+record Placeholders(Chars text, int limit, Dialect dialect) {
 
     private static final int NONE = -1;
 
     /** An upper bound on the length of a placeholder, which keeps the search for its end short. */
     private static final int MAX_LENGTH = 512;
-
-    private final Chars text;
-    private final int limit;
-    private final Dialect dialect;
-
-    Placeholders(Chars text, int limit, Dialect dialect) {
-        this.text = text;
-        this.limit = limit;
-        this.dialect = dialect;
-    }
 
     /** Returns the end of the placeholder that starts at {@code from}; negative if there is none. */
     int end(int from) {

@@ -4,23 +4,13 @@ import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 
 /** Finds the ends of strings, quoted names and comments. */
-final class Quotes {
+record Quotes(Chars text, int limit, Dialect dialect) {
 
     /** The result for a quote that is never closed. */
     static final int UNCLOSED = -1;
 
     /** The result if no quote starts at the given position. */
     static final int NO_QUOTE = -2;
-
-    private final Chars text;
-    private final int limit;
-    private final Dialect dialect;
-
-    Quotes(Chars text, int limit, Dialect dialect) {
-        this.text = text;
-        this.limit = limit;
-        this.dialect = dialect;
-    }
 
     int endOfString(int from) {
         return endOf('\'', from + 1, dialect.backslashEscapes());

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Parses OR, AND, NOT and parentheses down to single comparisons, in linear time. */
-final class BooleanExpressionParser {
+record BooleanExpressionParser(TokenCursor tokens, boolean pipesMayBeOr) {
 
     /**
      * The deepest nesting of parentheses that is parsed. A deeper condition becomes {@link BooleanExpression.Opaque}.
@@ -20,14 +20,6 @@ final class BooleanExpressionParser {
 
     private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "%", "||", ".", "::");
     private static final Set<String> OPERATOR_WORDS = Set.of("LIKE", "ILIKE", "IN", "IS", "BETWEEN", "RLIKE", "REGEXP");
-
-    private final TokenCursor tokens;
-    private final boolean pipesMayBeOr;
-
-    BooleanExpressionParser(TokenCursor tokens, boolean pipesMayBeOr) {
-        this.tokens = tokens;
-        this.pipesMayBeOr = pipesMayBeOr;
-    }
 
     BooleanExpression parse() {
         return tokens.isBalanced()

@@ -6,15 +6,7 @@ import dev.fencing.sql.syntax.TokenCursor;
 import java.util.List;
 
 /** Evaluates PostgreSQL's {@code format('… %I … %L … %s', …)}, as specified under "String Functions" in its manual. */
-final class FormatCalls {
-
-    private final TokenCursor code;
-    private final StringExpressions evaluator;
-
-    FormatCalls(TokenCursor code, StringExpressions evaluator) {
-        this.code = code;
-        this.evaluator = evaluator;
-    }
+record FormatCalls(TokenCursor code, StringExpressions evaluator) {
 
     /**
      * Appends the result of a {@code format} call with these arguments. If the format string is not a constant, appends

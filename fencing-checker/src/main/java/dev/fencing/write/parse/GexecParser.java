@@ -16,13 +16,7 @@ import java.util.Set;
  * Finds the writes that psql's {@code \gexec} runs. That command executes each value in a query's result as SQL, as in
  * {@code SELECT 'TRUNCATE inventory' \gexec}.
  */
-final class GexecParser {
-
-    private final ParseContext context;
-
-    private GexecParser(ParseContext context) {
-        this.context = context;
-    }
+record GexecParser(ParseContext context) {
 
     /** Treats each value that the query selects as an SQL string, and adds the writes in it. */
     static void parse(ParseContext context) {

@@ -13,15 +13,7 @@ import java.util.Optional;
  * <p>A placeholder in that position may also be the table name, as in <code>UPDATE ${table} j SET</code>. It is
  * therefore skipped only if what follows must be the table, and cannot be an alias.
  */
-final class LeadingPlaceholder {
-
-    private final TokenCursor code;
-    private final int end;
-
-    private LeadingPlaceholder(TokenCursor code, int end) {
-        this.code = code;
-        this.end = end;
-    }
+record LeadingPlaceholder(TokenCursor code, int end) {
 
     /** Returns the index of the target table, skipping placeholders at {@code at} that cannot be the table. */
     static int skip(ParseContext context, int at, int end) {

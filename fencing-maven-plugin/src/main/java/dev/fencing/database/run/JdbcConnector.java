@@ -15,16 +15,10 @@ import java.util.logging.Logger;
 /**
  * Opens connections with the JDBC drivers of a class loader, which {@link java.sql.DriverManager} does not always find.
  */
-final class JdbcConnector {
+record JdbcConnector(ClassLoader drivers) {
 
     /** PostgreSQL's driver logs a malformed URL, with its password. The field keeps the logger from being collected. */
     private static final Logger POSTGRESQL = Logger.getLogger("org.postgresql");
-
-    private final ClassLoader drivers;
-
-    JdbcConnector(ClassLoader drivers) {
-        this.drivers = drivers;
-    }
 
     /**
      * Opens a connection.

@@ -17,16 +17,10 @@ import java.util.function.Function;
  * Divides the modules of a build into programs. Usually all modules that are connected by dependencies form one. A
  * module goes into another if it is judged by other rules, or if it has classes with the names of others.
  */
-final class Programs {
+record Programs(ModuleRelations relations) {
 
     /** A program under construction. */
     private record Draft(List<LoadedModule> own, Set<LoadedModule> read) {}
-
-    private final ModuleRelations relations;
-
-    private Programs(ModuleRelations relations) {
-        this.relations = relations;
-    }
 
     /** Returns programs such that each module is an own module of exactly one. */
     static List<Program> of(List<LoadedModule> modules, Function<String, DeclaredNames> names) {

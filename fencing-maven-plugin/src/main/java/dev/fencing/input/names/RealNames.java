@@ -21,18 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the one table that a declaration means, among those that the migrations create. */
-public final class RealNames {
+public record RealNames(NameSettings settings, Declarations declarations) {
 
     /** The schemas that unqualified names are in, unless a setting says otherwise. */
     private static final Set<String> USUAL_SCHEMAS = Set.of("public", "dbo");
-
-    private final NameSettings settings;
-    private final Declarations declarations;
-
-    public RealNames(NameSettings settings, Declarations declarations) {
-        this.settings = settings;
-        this.declarations = declarations;
-    }
 
     /** Treats each script, such as {@code schema.sql}, as a history that no migration tool runs. */
     public static List<List<Step>> asHistories(List<SqlSource> scripts) {
