@@ -8,8 +8,6 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.TypeDeclaration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,22 +72,20 @@ final class Holders {
         }
         // A closure that has captured the object may implement any interface.
         return module.type(type.name())
-                .map(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE
-                        || in.isAbstract()
-                        || !classesOf(type).isEmpty())
+                .map(in -> in.isAbstract() || !classesOf(type).isEmpty())
                 .orElseGet(() -> type.arguments().isEmpty() || !Containers.isSynchronous(type.name()));
     }
 
     /** Whether a type is the object's, or a container of it. No epoch is believed before the value has such a type. */
     boolean mayBeObject(StaticType type) {
         StaticType content = type.content();
-        return !content.isAny() && foreign.stream().anyMatch(each -> areRelated(each, content.name()));
+        return !content.isAny() && foreign.stream().anyMatch(each -> module.areRelated(each, content.name()));
     }
 
     /** Returns the classes seen so far that a value of a type may have. */
     List<String> classesOf(StaticType type) {
         return classes.stream()
-                .filter(each -> !type.isKnown() || type.isAny() || areRelated(each, type.name()))
+                .filter(each -> !type.isKnown() || type.isAny() || module.areRelated(each, type.name()))
                 .toList();
     }
 
@@ -99,17 +95,11 @@ final class Holders {
     }
 
     StaticType typeOf(KnownField known) {
-        Field field = known.field();
-        return new TypeScope(module, Member.of(known)).resolve(field.type(), field.arguments(), field.span());
+        return new TypeScope(module, Member.of(known)).resolve(known.field());
     }
 
     /** Returns the number of facts, which only grows. */
     int size() {
         return foreign.size() + classes.size() + fields.size();
-    }
-
-    private boolean areRelated(String one, String other) {
-        return module.withSupertypes(one).contains(other)
-                || module.withSupertypes(other).contains(one);
     }
 }

@@ -32,11 +32,8 @@ record ReachedUses(BodySyntax syntax, Holders holders) {
     /** {@code job = claim(job.id());} or {@code job.setEpoch(epoch);} */
     private Optional<Statement.Run> replacement(Expression use) {
         return syntax.change(use)
-                .or(() -> syntax.parent(use)
-                        .filter(parent -> parent instanceof Expression.Call call
-                                && syntax.consumer(use).isEmpty()
-                                && Containers.mutates(call.name())
-                                && holders.replacesEpoch(call.name())))
+                .or(() -> syntax.calledOn(use)
+                        .filter(call -> Containers.mutates(call.name()) && holders.replacesEpoch(call.name())))
                 .flatMap(syntax::container)
                 .filter(Statement.Run.class::isInstance)
                 .map(Statement.Run.class::cast);

@@ -1,5 +1,6 @@
 package dev.fencing.code.carriers;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -13,9 +14,6 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Lambdas;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,9 +41,8 @@ record Targets(ForeignFlow flow) {
         }
         boolean isComplete = true;
         boolean isResult = false;
-        Set<Place> seen = new HashSet<>(Set.of(value));
-        for (Deque<Place> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
-            Place next = pending.remove();
+        Worklist<Place> pending = Worklist.of(List.of(value));
+        for (Place next : pending) {
             if (Lambdas.isClosure(next.at()) || isLocalClass(next)) {
                 closures.add(next);
             }
@@ -53,10 +50,7 @@ record Targets(ForeignFlow flow) {
             isResult |= next.at() instanceof Expression.Call call
                     && Lambdas.of(flow.module).isInvocation(next.frame().types(), call);
             if (isResult && Lambdas.isClosure(next.at())) {
-                next.frame().syntax().results(next.at()).stream()
-                        .map(next::to)
-                        .filter(seen::add)
-                        .forEach(pending::add);
+                next.frame().syntax().results(next.at()).stream().map(next::to).forEach(pending::add);
             }
             if (next.at() instanceof Expression.New && !next.type().isContainer()) {
                 classes.addAll(flow.module.withSupertypes(next.frame().body().owner(next.call())));
@@ -64,9 +58,7 @@ record Targets(ForeignFlow flow) {
                     && !Containers.isValue(next.type().name())) {
                 List<Place> earlier = new Definitions(flow).of(next);
                 isComplete &= !earlier.isEmpty() || isEmpty(next);
-                Stream.concat(earlier.stream(), contents(next))
-                        .filter(seen::add)
-                        .forEach(pending::add);
+                Stream.concat(earlier.stream(), contents(next)).forEach(pending::add);
             }
         }
         isComplete &= !closures.isEmpty() || !classes.isEmpty();
@@ -157,7 +149,7 @@ record Targets(ForeignFlow flow) {
         Method method = member.method();
         boolean isProtected = SourceText.hasModifier(member.in().file(), method.span(), "protected");
         return !method.isPrivate()
-                && !method.name().equals(BodySyntax.CONSTRUCTOR)
+                && !member.isConstructor()
                 && PlatformClasses.instanceMethods(library)
                         .map(names -> isProtected || names.contains(method.name()))
                         .orElse(true);

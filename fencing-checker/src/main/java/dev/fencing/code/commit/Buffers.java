@@ -4,7 +4,6 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.PlainCalls;
@@ -49,10 +48,12 @@ final class Buffers {
         return body.syntax().variable(name).isEmpty()
                 && body.types().field(name).filter(this::isBuffer).isPresent()
                 && !isOnlyWritten(body.syntax(), name)
-                && !(body.syntax().parent(name).orElse(null) instanceof Expression.Call call
-                        && body.syntax().consumer(name).isEmpty()
-                        && PlainCalls.looksUpKey(body.owner(call), call.name())
-                        && body.types().field(name).filter(this::isCache).isPresent());
+                && body.syntax()
+                        .calledOn(name)
+                        .filter(call -> PlainCalls.looksUpKey(body.owner(call), call.name()))
+                        .flatMap(call -> body.types().field(name))
+                        .filter(this::isCache)
+                        .isEmpty();
     }
 
     /** Whether a method may return such a value. */
@@ -107,8 +108,7 @@ final class Buffers {
                 || Components.of(graph).contains(owner)
                 || graph.module().hierarchy(known.in()).stream()
                         .flatMap(in -> in.type().fields().stream())
-                        .flatMap(each -> each.annotations().stream())
-                        .anyMatch(each -> Frameworks.injects(Names.simple(each.type())));
+                        .anyMatch(each -> Names.hasAnnotation(each.annotations(), Frameworks::injects));
     }
 
     private boolean isFilledBy(Mention use) {
@@ -116,8 +116,7 @@ final class Buffers {
         BodySyntax syntax = body.syntax();
         StaticType type = body.type(use.at());
         // A claim is judged by where it was fetched.
-        if (use.member().method().name().equals(BodySyntax.CONSTRUCTOR)
-                || model.types().of(type) != ClaimTypes.Count.NONE) {
+        if (use.member().isConstructor() || model.types().of(type) != ClaimTypes.Count.NONE) {
             return false;
         }
         boolean isData = type.isContainer()
@@ -192,10 +191,8 @@ final class Buffers {
     private boolean isRunByWorker(Member member) {
         return workers.computeIfAbsent(
                 member,
-                key -> Links.of(graph).above(Stream.of(member)).stream()
+                key -> model.links().above(Stream.of(member)).stream()
                         .anyMatch(each -> JobCode.of(graph.module()).hasClaim(each)
-                                || Links.of(graph).from(each).stream()
-                                        .map(Links.Link::callee)
-                                        .anyMatch(model::claims)));
+                                || model.callees(each).anyMatch(model::claims)));
     }
 }

@@ -14,11 +14,8 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +23,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,10 +75,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     @Override
     public Reach.Check at(Member member, Expression code, Reach reach) {
-        if (!isNeeded
-                || reach.table().hasEpochColumn()
-                || member.isCompiled()
-                || member.method().body().isEmpty()) {
+        if (!isNeeded || reach.table().hasEpochColumn() || member.isCompiled() || !member.hasBody()) {
             return reach.check();
         } else if (reach.check() == Reach.Check.PROVED && !operands(member).mayMix(code)) {
             return Reach.Check.PROVED;
@@ -105,8 +98,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     /** Whether a method may prove more than its callees, because it begins a transaction, or has a proxy begin one. */
     private boolean addsTransaction(Member member) {
         return model.mayBegin(member)
-                || Links.of(model.graph()).from(member).stream()
-                        .map(Links.Link::callee)
+                || model.callees(member)
                         .anyMatch(callee -> model.advice(callee).transaction().isPresent()
                                 && model.passage(callee) == Passage.UNKNOWN);
     }
@@ -164,9 +156,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     /** Returns the step that is missing from the proof of some writes. */
     public Gap fault(Member member, Expression code, FencedTable table) {
-        if (!model.has(member, Effect.CHECKS)
-                || member.isCompiled()
-                || member.method().body().isEmpty()) {
+        if (!model.has(member, Effect.CHECKS) || member.isCompiled() || !member.hasBody()) {
             return Gap.NO_CHECK;
         }
         WriteProof proof = proof(member);
@@ -189,24 +179,21 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     /** Returns the mismatches that show in a method, and in none of its callees. */
     public List<Mismatch> mismatches(Member member) {
-        if (!isNeeded || member.method().body().isEmpty() || !mayMismatch(member)) {
+        if (!isNeeded || !member.hasBody() || !mayMismatch(member)) {
             return List.of();
         }
         List<Mismatch> own = mismatchesIn(member);
         if (own.isEmpty()) {
             return own;
         }
-        Links links = Links.of(model.graph());
+
         Set<Member> below = Worklist.closure(
-                List.of(member),
-                next -> links.from(next).stream()
-                        .map(Links.Link::callee)
-                        .filter(each -> model.has(each, Effect.CHECKS_IN_WRITE)));
+                List.of(member), next -> model.callees(next).filter(each -> model.has(each, Effect.CHECKS_IN_WRITE)));
         // Otherwise two methods that call each other would each leave the report to the other.
-        below.removeAll(links.above(Stream.of(member)));
+        below.removeAll(model.links().above(Stream.of(member)));
         return own.stream()
                 .filter(mismatch -> below.stream()
-                        .filter(each -> each.method().body().isPresent() && !each.isCompiled() && mayMismatch(each))
+                        .filter(each -> each.hasBody() && !each.isCompiled() && mayMismatch(each))
                         .flatMap(each -> mismatchesIn(each).stream())
                         .noneMatch(each -> each.member().equals(mismatch.member())
                                 && each.at().equals(mismatch.at())))
@@ -217,16 +204,16 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private List<Mismatch> mismatchesIn(Member member) {
         WriteProof proof = proof(member);
         List<Mismatch> found = new ArrayList<>(proof.mismatches);
-        Links links = Links.of(model.graph());
+
         proof.undecided.forEach((root, limit) -> {
             List<Member> below = root.equals(member.method().span())
                     ? List.of(member)
-                    : links.from(member).stream()
+                    : model.links().from(member).stream()
                             .filter(link -> root.contains(link.call().span())
                                     && operands(member).mayMix(link.call()))
                             .map(Links.Link::callee)
                             .toList();
-            Worklist.closure(below, each -> links.from(each).stream().map(Links.Link::callee)).stream()
+            Worklist.closure(below, model::callees).stream()
                     .filter(model.effects()::checksInOwnWrite)
                     .forEach(writer -> model.statementsIn(writer).stream()
                             .flatMap(role -> role.checkedTable().stream())
@@ -254,15 +241,11 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         Span root = proof.siteOf(model.graph().body(member), code);
         List<Site> expected = new ArrayList<>(
                 proof.sites(root, member, write -> write.at().span().equals(code.span())));
-        Set<Member> seen = new HashSet<>();
-        Deque<Links.Link> pending = Links.of(model.graph()).from(member).stream()
-                .filter(link -> link.call().span().equals(code.span()))
-                .collect(Collectors.toCollection(ArrayDeque::new));
-        while (!pending.isEmpty()) {
-            Member callee = pending.pop().callee();
-            if (reachesWrite.test(callee) && seen.add(callee)) {
+        Worklist<Member> pending = Worklist.of(model.calleesAt(member, code).toList());
+        for (Member callee : pending) {
+            if (reachesWrite.test(callee)) {
                 expected.addAll(proof.sites(root, callee, write -> true));
-                pending.addAll(Links.of(model.graph()).from(callee));
+                model.callees(callee).forEach(pending::add);
             }
         }
         expected.removeIf(site -> !site.subject().equals(table.name().toString()));
@@ -295,7 +278,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     /** Returns what the proofs in and below a method leave for its callers to show. */
     private Set<ClaimKeys.Pairing> pairings(Member member) {
         if (member.isCompiled()
-                || member.method().body().isEmpty()
+                || !member.hasBody()
                 || !reachesWrite.test(member)
                 || !model.has(member, Effect.CHECKS)) {
             return Set.of();

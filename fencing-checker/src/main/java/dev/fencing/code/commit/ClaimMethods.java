@@ -3,7 +3,6 @@ package dev.fencing.code.commit;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Links;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -36,7 +35,7 @@ final class ClaimMethods {
                 .filter(each ->
                         ClaimCallers.of(graph.module()).has(each.method().name()) && model.claims(each))
                 .toList();
-        this.claiming = Links.of(graph).above(methods.stream());
+        this.claiming = model.links().above(methods.stream());
     }
 
     /** Whether a method is a claim method, or may lead to one. */
@@ -47,7 +46,7 @@ final class ClaimMethods {
     /** Whether the claim to which a method leads is the only one that the method and its callers have. */
     boolean isFirstClaim(Member member) {
         return first.computeIfAbsent(
-                member, key -> Links.of(graph).above(Stream.of(member)).stream().allMatch(this::hasOneClaim));
+                member, key -> model.links().above(Stream.of(member)).stream().allMatch(this::hasOneClaim));
     }
 
     /** The same for the method alone. The ticket that a claim method is given is that of its own claim. */
@@ -64,7 +63,7 @@ final class ClaimMethods {
                         .anyMatch(each -> body.types().ownField(each).isPresent()
                                 && model.types().of(body.type(each)) != ClaimTypes.Count.NONE);
         return !isGivenClaim
-                && Links.of(graph).from(member).stream()
+                && model.links().from(member).stream()
                                 .filter(link -> claiming.contains(link.callee()))
                                 .map(link -> link.call().span())
                                 .distinct()
@@ -76,10 +75,7 @@ final class ClaimMethods {
     boolean giveEachRowItsTicket(ClaimTable table) {
         return single.computeIfAbsent(table, key -> {
             Set<Member> below = Worklist.closure(
-                    methods,
-                    next -> Links.of(graph).from(next).stream()
-                            .map(Links.Link::callee)
-                            .filter(each -> model.has(each, Effect.DATABASE)));
+                    methods, next -> model.callees(next).filter(each -> model.has(each, Effect.DATABASE)));
             List<StatementRole> roles = below.stream()
                     .flatMap(each -> model.statementsIn(each).stream())
                     .toList();
@@ -98,7 +94,7 @@ final class ClaimMethods {
     private boolean mayReuseTicket(Member member) {
         BodySyntax syntax = graph.body(member).syntax();
         Map<Span, Set<Span>> callsByVariable = new HashMap<>();
-        Links.of(graph).from(member).stream()
+        model.links().from(member).stream()
                 .filter(link -> claiming.contains(link.callee()))
                 .forEach(link -> link.call().arguments().stream()
                         .flatMap(syntax::ingredients)

@@ -47,8 +47,7 @@ final class ClaimTypes {
         // The claims that a bean keeps are not those of the code that calls it.
         List<Count> fields = module
                 .type(type)
-                .filter(in -> in.type().annotations().stream()
-                        .noneMatch(each -> ThreadTransactions.declaresComponent(Names.simple(each.type()))))
+                .filter(in -> !Names.hasAnnotation(in.type().annotations(), ThreadTransactions::declaresComponent))
                 .stream()
                 .flatMap(in -> module.hierarchy(in).stream())
                 .flatMap(in -> in.type().fields().stream()

@@ -1,6 +1,5 @@
 package dev.fencing.code.commit;
 
-import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Span;
@@ -26,7 +25,7 @@ final class EarlierValues {
 
     boolean mayBePassed(Member method, int position) {
         return model.claimMethods().areReachedFrom(method)
-                && Links.of(model.graph()).to(method).stream()
+                && model.links().to(method).stream()
                         .filter(link -> !link.caller().isCompiled())
                         .anyMatch(link -> passedBy(link.caller())
                                 .map(calls -> calls.getOrDefault(link.call().span(), Set.of())

@@ -2,13 +2,11 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
@@ -87,8 +85,8 @@ final class Effects {
                         .anyMatch(type -> !type.startsWith("dev.fencing.")
                                 && model.types().of(StaticType.of(type)) != ClaimTypes.Count.NONE);
         return takesClaim
-                && !member.method().name().equals(BodySyntax.CONSTRUCTOR)
-                && (member.method().body().isPresent()
+                && !member.isConstructor()
+                && (member.hasBody()
                         ? member.isCompiled()
                         : model.graph().subtypes(member.className()).findAny().isEmpty()
                                 && !model.sql().isRepository(member.className()));
@@ -110,7 +108,7 @@ final class Effects {
         private Set<Effect> withCallees(Member member) {
             Set<Effect> all = EnumSet.noneOf(Effect.class);
             all.addAll(own(member));
-            Links.of(model.graph()).from(member).forEach(link -> all.addAll(withCallees.get(link.callee())));
+            model.callees(member).forEach(callee -> all.addAll(withCallees.get(callee)));
             return all;
         }
     }

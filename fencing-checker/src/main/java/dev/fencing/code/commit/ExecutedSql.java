@@ -141,7 +141,7 @@ final class ExecutedSql {
 
     /** Whether the SQL that a method sends itself may name a claim table. */
     boolean mayNameClaimTable(Member member) {
-        return member.method().body().isEmpty()
+        return !member.hasBody()
                 || !withoutClaimTables.contains(member.in().file().path());
     }
 
@@ -233,7 +233,7 @@ final class ExecutedSql {
 
     private Body read(Member member) {
         Body found = new Body(new HashMap<>(), new LinkedHashMap<>(), new HashSet<>());
-        summaries.body(module.methods().callee(member.in(), member.method())).ifPresent(body -> {
+        summaries.body(module.methods().callee(member)).ifPresent(body -> {
             ClaimValues values = new ClaimValues(body);
             for (Expression call : body.callsInOrder()) {
                 boolean isLocked = LockedQueries.isLocked(call);
@@ -336,7 +336,7 @@ final class ExecutedSql {
 
     /** Whether a library implements a method, by its annotations, its name or a mapper file. */
     boolean isDeclaration(Member method) {
-        return method.method().body().isEmpty()
+        return !method.hasBody()
                 && (!of(method).isEmpty() || isRepository(method.className()) || isMapper(method.className()));
     }
 
@@ -407,7 +407,7 @@ final class ExecutedSql {
     }
 
     private List<Text> texts(Member method) {
-        return declaredSql.uses(module.methods().callee(method.in(), method.method())).stream()
+        return declaredSql.uses(module.methods().callee(method)).stream()
                 .flatMap(this::texts)
                 .toList();
     }
@@ -422,8 +422,7 @@ final class ExecutedSql {
                         List.of(
                                 method.className(),
                                 method.className() + "." + method.method().name()))
-                || method.in().type().annotations().stream()
-                        .anyMatch(each -> StatementApis.cachesQueries(Names.simple(each.type())));
+                || Names.hasAnnotation(method.in().type().annotations(), StatementApis::cachesQueries);
     }
 
     /** Returns the only text of a method that a library implements, if that is a query in SQL and always runs. */
@@ -450,9 +449,7 @@ final class ExecutedSql {
     }
 
     Optional<LockedValues> values(Member member) {
-        return summaries
-                .body(module.methods().callee(member.in(), member.method()))
-                .flatMap(body -> new ClaimValues(body).traced());
+        return summaries.body(module.methods().callee(member)).flatMap(body -> new ClaimValues(body).traced());
     }
 
     private Optional<Bound> argument(

@@ -1,14 +1,12 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
@@ -82,7 +80,7 @@ final class HeldRowProof implements Goal {
     private boolean isCovered(Member caller) {
         Set<Span> seen = visited.getOrDefault(caller, Set.of());
         return (!caller.equals(member) || seen.containsAll(code))
-                && Links.of(model.graph()).from(caller).stream()
+                && model.links().from(caller).stream()
                         .filter(link -> chain.contains(link.callee()))
                         .allMatch(link -> seen.contains(link.call().span()));
     }
@@ -176,7 +174,7 @@ final class HeldRowProof implements Goal {
 
     @Override
     public void stored(Frame frame, Expression change, KnownField field, Tracked value) {
-        if (!frame.member().method().name().equals(BodySyntax.CONSTRUCTOR)) {
+        if (!frame.member().isConstructor()) {
             assigned.add(Identity.Step.of(field));
         }
         if (!frame.call().sites().isEmpty() || (frame.member().equals(member) && code.contains(change.span()))) {
@@ -191,8 +189,7 @@ final class HeldRowProof implements Goal {
         TypedBody body = call.frame().body();
         if (question == Question.OF_ENTITY && call.arguments().stream().anyMatch(this::isEntity)) {
             List<Member> targets = model.targets(body, call.call());
-            boolean isSeen = !targets.isEmpty()
-                    && targets.stream().allMatch(each -> each.method().body().isPresent());
+            boolean isSeen = !targets.isEmpty() && targets.stream().allMatch(Member::hasBody);
             boolean onlyReads = call.arguments().size() == 1 && body.syntax().isUsed(call.call());
             isBroken |= !isSeen
                     && !onlyReads

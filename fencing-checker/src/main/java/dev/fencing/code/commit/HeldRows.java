@@ -76,7 +76,7 @@ public final class HeldRows {
     }
 
     private List<HeldRowProof> climb(HeldRowProof.Question question, Member member, Set<Span> code) {
-        Links links = Links.of(model.graph());
+        Links links = model.links();
         Set<Member> chain = links.above(Stream.of(member));
         Set<Member> asked = new LinkedHashSet<>(List.of(member));
         if (question == HeldRowProof.Question.OF_ENTITY) {
@@ -120,7 +120,7 @@ public final class HeldRows {
                 List.of(member),
                 next -> model.advice(next).isAsynchronous() && model.passage(next) == Passage.ALWAYS
                         ? Stream.empty()
-                        : Links.of(model.graph()).to(next).stream()
+                        : model.links().to(next).stream()
                                 .filter(link -> !link.places().equals(Set.of(Placement.ELSEWHERE)))
                                 .map(Links.Link::caller));
         return onThread.contains(entry);

@@ -75,7 +75,7 @@ public final class LockProofs implements Locks {
             return Optional.empty();
         }
         Member callee = targets.get(0);
-        if (callee.method().body().isPresent()) {
+        if (callee.hasBody()) {
             return traced(callee, values -> values.result(component));
         }
         // A locking query returns an entity as it was first loaded.
@@ -97,12 +97,11 @@ public final class LockProofs implements Locks {
 
     /** Each caller has to be evaluated, so the search ends at the first one that passes no locked column. */
     private Optional<BoundValue> fromAllCallers(Member member, int position) {
-        if (member.method().body().isPresent()
-                && EntryPoints.of(model.graph()).of(member).isPresent()) {
+        if (member.hasBody() && EntryPoints.of(model.graph()).of(member).isPresent()) {
             return Optional.empty();
         }
         List<BoundValue> all = new ArrayList<>();
-        for (Links.Link link : Links.of(model.graph()).to(member)) {
+        for (Links.Link link : model.links().to(member)) {
             Optional<BoundValue> passed = link.call().arguments().size()
                                     == member.method().parameters().size()
                             && !model.graph().body(link.caller()).syntax().isReference(link.call())
@@ -162,7 +161,7 @@ public final class LockProofs implements Locks {
                         && proof.isMet
                         && !proof.isBroken;
             };
-            List<Links.Link> links = Links.of(model.graph()).to(next).stream()
+            List<Links.Link> links = model.links().to(next).stream()
                     .filter(link -> !link.caller().equals(next))
                     .toList();
             boolean mayBegin = model.mayBegin(next);

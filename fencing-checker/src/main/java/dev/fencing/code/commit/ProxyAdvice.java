@@ -82,7 +82,7 @@ record ProxyAdvice(
                 .flatMap(each -> typesOf(graph, each.in(), each.method().annotations()))
                 .toList();
         // Advice on a class applies to the methods of its subclasses, and to those that it inherits.
-        List<String> classes = Stream.concat(Stream.of(method.className()), graph.subtypes(method.className()))
+        List<String> classes = graph.withSubtypes(method.className())
                 .flatMap(each -> module.withSupertypes(each).stream())
                 .distinct()
                 .toList();

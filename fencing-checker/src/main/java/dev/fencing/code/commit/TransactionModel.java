@@ -15,6 +15,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeParameter;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
@@ -103,7 +104,7 @@ public final class TransactionModel {
     }
 
     Callee callee(Member member) {
-        return module().methods().callee(member.in(), member.method());
+        return module().methods().callee(member);
     }
 
     boolean claims(Member method) {
@@ -162,22 +163,33 @@ public final class TransactionModel {
         return Proxies.of(graph);
     }
 
+    Links links() {
+        return Links.of(graph);
+    }
+
+    Stream<Member> callees(Member caller) {
+        return links().from(caller).stream().map(Links.Link::callee);
+    }
+
+    Stream<Member> calleesAt(Member caller, Expression call) {
+        return links().from(caller).stream()
+                .filter(link -> link.call().span().equals(call.span()))
+                .map(Links.Link::callee);
+    }
+
     /** Returns the methods that a call may run. A declaration is not among them if the sources implement it. */
     List<Member> targets(TypedBody body, Expression.Call call) {
         List<Member> all = body.targets(call);
-        return all.stream().noneMatch(each -> each.method().body().isPresent())
+        return all.stream().noneMatch(Member::hasBody)
                 ? all
                 : all.stream()
-                        .filter(each -> each.method().body().isPresent()
-                                || !sql.of(each).isEmpty())
+                        .filter(each -> each.hasBody() || !sql.of(each).isEmpty())
                         .toList();
     }
 
     /** Returns the methods that a call runs without naming them, such as the listeners of an event. */
     List<Member> indirectCallees(TypedBody body, Expression.Call call) {
-        return Links.of(graph).from(body.member()).stream()
-                .filter(link -> link.call().span().equals(call.span()))
-                .map(Links.Link::callee)
+        return calleesAt(body.member(), call)
                 .filter(callee -> !body.targets(call).contains(callee))
                 .distinct()
                 .toList();
@@ -205,7 +217,7 @@ public final class TransactionModel {
     /** Returns the checked exceptions that a method's own code may let out. */
     List<String> checkedIn(Member member) {
         boolean isFree = member.in().file().isKotlin()
-                || member.method().annotations().stream().anyMatch(each -> each.is("SneakyThrows"));
+                || Trees.hasAnnotation(member.method().annotations(), "SneakyThrows");
         List<String> variables = Stream.concat(
                         member.method().variables().stream(), member.in().type().parameters().stream())
                 .map(TypeParameter::name)
@@ -243,7 +255,7 @@ public final class TransactionModel {
     boolean mayBeInTransaction(Member member) {
         return inTransaction.computeIfAbsent(
                 member,
-                key -> Links.of(graph).above(Links.of(graph).to(member).stream().map(Links.Link::caller)).stream()
+                key -> links().above(links().to(member).stream().map(Links.Link::caller)).stream()
                         .anyMatch(this::mayBegin));
     }
 
@@ -258,9 +270,7 @@ public final class TransactionModel {
                 || body.syntax().calls().stream()
                         .anyMatch(call -> sql.controls(body, call)
                                 || wiring().isTemplateCall(body, call)
-                                || (call.arguments().stream()
-                                                .anyMatch(each -> each instanceof Expression.Lambda
-                                                        || each instanceof Expression.Reference)
+                                || (call.arguments().stream().anyMatch(Trees::isFunction)
                                         && body.targets(call).stream().anyMatch(each -> has(each, Effect.DATABASE))));
     }
 

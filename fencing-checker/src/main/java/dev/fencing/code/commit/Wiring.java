@@ -95,9 +95,8 @@ final class Wiring {
     private boolean mayBeLambda(TypedBody body, Expression.Call call, String type) {
         boolean isComponent = Proxies.of(graph).isOnInjectedBean(body.member(), call)
                 && beans.stream()
-                        .noneMatch(each -> module.withSupertypes(
-                                        module.qualified(each.method().result(), each.in()))
-                                .contains(type));
+                        .noneMatch(each ->
+                                module.isSubtype(module.qualified(each.method().result(), each.in()), type));
         return !isComponent && !Lambdas.of(module).implementing(type).isEmpty();
     }
 
@@ -131,8 +130,7 @@ final class Wiring {
         return targets.stream().noneMatch(each -> each.className().equals(type))
                 && module.withSupertypes(type).stream()
                         .flatMap(each -> module.type(each).stream())
-                        .flatMap(in ->
-                                in.type().annotations().stream().flatMap(each -> graph.withMetaAnnotations(in, each)))
+                        .flatMap(in -> graph.withMetaAnnotations(in, in.type().annotations()))
                         .filter(each -> each.is(Transactions.ANNOTATION))
                         .anyMatch(each -> Stream.of("value", "propagation", "transactionManager")
                                 .anyMatch(element -> !Attribute.constants(each, element).stream()
@@ -238,8 +236,8 @@ final class Wiring {
     }
 
     boolean isTemplateCall(TypedBody body, Expression.Call call) {
-        return module.withSupertypes(body.owner(call)).stream()
-                .anyMatch(type -> module.type(type).isEmpty() && Transactions.bindsToThread(type, call.name()));
+        return module.hasSupertype(
+                body.owner(call), type -> module.type(type).isEmpty() && Transactions.bindsToThread(type, call.name()));
     }
 
     /** Returns the propagations that a template may have. */

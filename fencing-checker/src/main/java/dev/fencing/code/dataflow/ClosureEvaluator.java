@@ -257,9 +257,9 @@ final class ClosureEvaluator implements Closures {
                         .map(syntax::uses)
                         .filter(uses -> !uses.isEmpty()
                                 && uses.stream()
-                                        .allMatch(use -> syntax.consumer(use).isEmpty()
-                                                && syntax.parent(use).orElse(null) instanceof Expression.Call call
-                                                && isInvocation(call)))
+                                        .allMatch(use -> syntax.calledOn(use)
+                                                .filter(this::isInvocation)
+                                                .isPresent()))
                         .isPresent()
                 && body.types()
                         .of(syntax.declaredBy(parameter))

@@ -45,7 +45,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
         List<Value> parameters = each.method().parameters().stream()
                 .map(parameter -> Value.unknown())
                 .toList();
-        String name = each.in().type().qualifiedName() + "." + each.method().name();
+        String name = each.className() + "." + each.method().name();
         return Optional.of(new Invocations(body, evaluator, false)
                         .evaluate(each.in(), each.method(), parameters, Optional.of(call))
                         .result())

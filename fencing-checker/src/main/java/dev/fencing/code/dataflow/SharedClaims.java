@@ -39,7 +39,7 @@ public record SharedClaims(ProgramIndex module) {
         }
         return new Usages(module)
                 .aliases(known)
-                .filter(use -> !use.member().method().name().equals(BodySyntax.CONSTRUCTOR) && isOnSharedObject(use))
+                .filter(use -> !use.member().isConstructor() && isOnSharedObject(use))
                 .filter(use -> stored(use).anyMatch(value -> !Trees.isLiteral(value, "null")))
                 .map(Mention::member)
                 .filter(member -> !isSetter(member)

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Reads the statement that an object received in its constructor or from a setter, as in
@@ -91,9 +90,7 @@ record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
     /** Most getters return data, and following their objects would evaluate much of the module. */
     private boolean isExecuted(Expression access) {
         BodySyntax syntax = body.types().syntax();
-        return Stream.concat(
-                        Stream.of(access),
-                        syntax.initialized(access).stream().flatMap(local -> syntax.uses(local).stream()))
+        return syntax.withUses(access)
                 .flatMap(use ->
                         syntax
                                 .consumer(use)

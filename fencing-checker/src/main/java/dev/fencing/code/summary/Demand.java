@@ -166,7 +166,7 @@ public final class Demand {
         Set<String> followed = new HashSet<>();
         while (!pending.isEmpty()) {
             Member helper = pending.remove();
-            Stream<String> names = helper.method().name().equals(BodySyntax.CONSTRUCTOR)
+            Stream<String> names = helper.isConstructor()
                     ? Stream.of(helper.in().type().name(), BodySyntax.CONSTRUCTOR, "this", "super", "new")
                     : Stream.of(helper.method().name());
             names.filter(followed::add)

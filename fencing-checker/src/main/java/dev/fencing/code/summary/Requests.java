@@ -35,8 +35,7 @@ final class Requests {
 
     private boolean sends(Member member) {
         if (!member.hasBody()) {
-            return member.method().annotations().stream()
-                    .anyMatch(each -> Effects.declaresRequest(Names.simple(each.type())));
+            return Names.hasAnnotation(member.method().annotations(), Effects::declaresRequest);
         }
         TypedBody body = graph.body(member);
         Budget.spend(body.syntax().calls().size());

@@ -57,8 +57,9 @@ final class SinkCalls {
     /** Whether some constructor of a type may match. Only those in class files depend on the number of arguments. */
     boolean matchesConstructor(String owner) {
         return matches(Optional.of(owner), "<init>", 0)
-                || module.withSupertypes(owner).stream()
-                        .anyMatch(type -> !type.startsWith("java.")
+                || module.hasSupertype(
+                        owner,
+                        type -> !type.startsWith("java.")
                                 && module.type(type).isEmpty()
                                 && module.outside().signature(type).isPresent());
     }
@@ -106,8 +107,7 @@ final class SinkCalls {
     private boolean takesClaim(Known in, String name) {
         for (Method method : module.methods().of(in, name)) {
             for (Parameter parameter : method.parameters()) {
-                String type = module.names(in.file())
-                        .qualified(parameter.type(), in.type().qualifiedName());
+                String type = module.qualified(parameter.type(), in);
                 if (module.type(type).isEmpty() && EpochFields.of(module).holdsClaim(type)) {
                     return true;
                 }
