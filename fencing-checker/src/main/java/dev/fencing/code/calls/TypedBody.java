@@ -9,6 +9,7 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
@@ -113,6 +114,16 @@ public final class TypedBody {
     /** Returns the field of the application that a name, a field access or a generated accessor refers to. */
     public Optional<KnownField> field(Expression access) {
         return fields.computeIfAbsent(access, this::findField);
+    }
+
+    /** Returns the field behind a generated accessor, or the one that the only target of a call returns. */
+    public Optional<KnownField> returnedField(Expression.Call call) {
+        List<Member> getters = targets(call);
+        return field(call)
+                .or(() -> getters.size() == 1
+                        ? Trees.onlyResult(getters.get(0).method())
+                                .flatMap(graph.body(getters.get(0)).types()::ownField)
+                        : Optional.empty());
     }
 
     private Optional<KnownField> findField(Expression access) {

@@ -11,7 +11,6 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.Callee;
 import java.util.List;
@@ -180,8 +179,7 @@ record CallSteps(ForeignFlow flow, Place site) {
         Optional<Known> source = flow.module.type(type);
         source.ifPresent(any -> flow.holders.add(type));
         targets.forEach(each -> enter(each, position));
-        boolean isRecord = source.filter(in -> in.type().kind() == TypeDeclaration.Kind.RECORD)
-                .isPresent();
+        boolean isRecord = source.filter(Known::isRecord).isPresent();
         if (!isRecord && targets.stream().anyMatch(each -> !each.isCompiled())) {
             return;
         }

@@ -14,13 +14,11 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -145,12 +143,7 @@ public final class ForeignFlow {
                 || !objects.carries(place.type())) {
             return false;
         }
-        List<Member> getters = body.targets(call);
-        return body.field(call)
-                .or(() -> getters.size() == 1
-                        ? Trees.onlyResult(getters.get(0).method())
-                                .flatMap(graph.body(getters.get(0)).types()::ownField)
-                        : Optional.empty())
+        return body.returnedField(call)
                 .filter(field -> graph.subtypes(place.type().name()).findAny().isEmpty()
                         && Containers.isValue(body.type(call).name())
                         && !EpochTypes.of(module).isEpochColumn(field.field())

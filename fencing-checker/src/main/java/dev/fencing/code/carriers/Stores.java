@@ -6,7 +6,6 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
@@ -39,7 +38,7 @@ final class Stores {
 
     void inField(Place object, KnownField field) {
         flow.holders.add(field);
-        if (SourceText.hasModifier(field.in().file(), field.field().span(), "static")) {
+        if (field.isStatic()) {
             everywhere(field);
         } else {
             change(object, Optional.of(field));

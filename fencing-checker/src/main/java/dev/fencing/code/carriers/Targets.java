@@ -12,7 +12,6 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Lambdas;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -130,10 +129,7 @@ record Targets(ForeignFlow flow) {
                 .syntax()
                 .ingredients(value.at())
                 .flatMap(each -> value.frame().types().named(each).stream())
-                .filter(name -> flow.module
-                        .type(name)
-                        .filter(in -> in.type().kind() == TypeDeclaration.Kind.ENUM)
-                        .isPresent())
+                .filter(name -> flow.module.type(name).filter(Known::isEnum).isPresent())
                 .sorted()
                 .findFirst()
                 .map(StaticType::of)

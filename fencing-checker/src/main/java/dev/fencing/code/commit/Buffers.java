@@ -14,7 +14,6 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
@@ -104,7 +103,7 @@ final class Buffers {
                 || (known.field().isFinal() && Containers.isValue(known.field().type()))) {
             return false;
         }
-        return SourceText.hasModifier(known.in().file(), known.field().span(), "static")
+        return known.isStatic()
                 || Components.of(graph).contains(owner)
                 || graph.module().hierarchy(known.in()).stream()
                         .flatMap(in -> in.type().fields().stream())

@@ -182,8 +182,7 @@ final class ExecutedSql {
     /** Whether a value is the entity of a job, or has one in a field. */
     boolean mayLeadToJob(StaticType type) {
         return jobTableOf(type.content().name()).isPresent()
-                || module.type(type.content().name()).stream()
-                        .flatMap(in -> module.hierarchy(in).stream())
+                || module.hierarchyOf(type.content().name())
                         .anyMatch(in -> in.type().fields().stream()
                                 .flatMap(field -> Stream.concat(Stream.of(field.type()), field.arguments().stream()))
                                 .anyMatch(each ->
@@ -312,7 +311,7 @@ final class ExecutedSql {
             Optional<KnownField> field = module.field(owner, Names.property(name));
             if (field.isPresent()) {
                 properties.add(Identity.Step.of(field.get()));
-                owner = module.qualified(field.get().field().type(), field.get().in());
+                owner = module.typeOf(field.get());
             }
         }
         if (properties.isEmpty()
@@ -366,7 +365,7 @@ final class ExecutedSql {
 
     boolean isMapper(String type) {
         return module.signature(type)
-                .filter(in -> new MapperInterfaces(module).isMapper(in.file(), in.type()))
+                .filter(new MapperInterfaces(module)::isMapper)
                 .isPresent();
     }
 

@@ -343,7 +343,7 @@ final class HeldRowProof implements Goal {
         return model.module()
                 .field(step.owner(), step.name())
                 .filter(each -> each.field().arguments().isEmpty()
-                        && !model.isEntity(model.module().qualified(each.field().type(), each.in())))
+                        && !model.isEntity(model.module().typeOf(each)))
                 .isPresent();
     }
 

@@ -5,7 +5,6 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -13,7 +12,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -149,12 +147,7 @@ final class Identities {
                     .map(Identity.Step::of)
                     .orElseGet(() -> new Identity.Step("", Trees.nameOf(access), true));
         }
-        List<Member> getters = body.targets(call);
-        return body.field(call)
-                .or(() -> getters.size() != 1
-                        ? Optional.empty()
-                        : Trees.onlyResult(getters.get(0).method())
-                                .flatMap(run.model.graph().body(getters.get(0)).types()::ownField))
+        return body.returnedField(call)
                 .map(Identity.Step::of)
                 .orElseGet(() -> new Identity.Step(body.owner(call), call.name(), false));
     }

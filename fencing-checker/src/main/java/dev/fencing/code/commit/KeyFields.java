@@ -6,12 +6,11 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,9 +44,7 @@ final class KeyFields {
         List<KnownField> fields = fields(type);
         List<Member> constructors = caller.targets(call);
         Map<Integer, KnownField> filled = new HashMap<>();
-        boolean isRecord = module.type(type)
-                .filter(in -> in.type().kind() == TypeDeclaration.Kind.RECORD)
-                .isPresent();
+        boolean isRecord = module.type(type).filter(Known::isRecord).isPresent();
         if ((isRecord || constructors.isEmpty())
                 && fields.size() == call.arguments().size()) {
             fields.forEach(field -> filled.put(filled.size(), field));
@@ -97,8 +94,7 @@ final class KeyFields {
                 .filter(each -> !ofOtherColumns.contains(each) && isMappedTo(column, each.field()))
                 .toList();
         boolean hasKeyParameter = claimedBy.stream()
-                .anyMatch(each -> Names.unboxed(module.qualified(each.field().type(), each.in()))
-                        .equals("long"));
+                .anyMatch(each -> Names.unboxed(module.typeOf(each)).equals("long"));
         return mapped.isEmpty() && !hasKeyParameter
                 ? List.of()
                 : Stream.concat(mapped.stream(), claimedBy.stream()).toList();
@@ -130,11 +126,9 @@ final class KeyFields {
 
     /** Returns the instance fields of a class, in their order. */
     List<KnownField> fields(String type) {
-        return module.type(type).stream()
-                .flatMap(in -> module.hierarchy(in).stream())
-                .flatMap(in -> in.type().fields().stream()
-                        .filter(field -> !SourceText.hasModifier(in.file(), field.span(), "static"))
-                        .map(field -> new KnownField(in, field)))
+        return module.hierarchyOf(type)
+                .flatMap(Known::fields)
+                .filter(field -> !field.isStatic())
                 .toList();
     }
 }

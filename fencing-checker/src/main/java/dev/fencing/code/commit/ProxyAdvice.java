@@ -20,7 +20,6 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Exceptions;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +123,7 @@ record ProxyAdvice(
                         && own.stream().anyMatch(SpringTransactions::isJdbiTransaction)
                         && graph.subtypes(method.className())
                                 .noneMatch(type -> module.type(type)
-                                        .filter(in -> in.type().kind() != TypeDeclaration.Kind.INTERFACE)
+                                        .filter(in -> !in.isInterface())
                                         .isPresent()),
                 Placements.of(graph).of(method).stream()
                                 .anyMatch(place -> Placements.of(graph).leavesThread(method, place))
@@ -180,7 +179,7 @@ record ProxyAdvice(
                 && (!isSpring5
                         || method.isCompiled()
                         || method.in().file().isKotlin()
-                        || method.in().type().kind() == TypeDeclaration.Kind.INTERFACE
+                        || method.in().isInterface()
                         || SourceText.hasModifier(
                                 method.in().file(), method.method().span(), "public"));
     }

@@ -19,7 +19,6 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Lambdas;
 import java.util.HashMap;
 import java.util.List;
@@ -83,7 +82,7 @@ final class Wiring {
 
     private boolean isOverriddenLocally(Member method) {
         String type = method.className();
-        return (!method.method().isFinal() || method.in().type().kind() == TypeDeclaration.Kind.ENUM)
+        return (!method.method().isFinal() || method.in().isEnum())
                 && module.implementations().subclasses(type).stream()
                         .filter(each ->
                                 module.implementations().named(type).stream().noneMatch(each::isSame))
@@ -94,9 +93,7 @@ final class Wiring {
     /** Spring can inject a lambda only if a bean method returns one. */
     private boolean mayBeLambda(TypedBody body, Expression.Call call, String type) {
         boolean isComponent = Proxies.of(graph).isOnInjectedBean(body.member(), call)
-                && beans.stream()
-                        .noneMatch(each ->
-                                module.isSubtype(module.qualified(each.method().result(), each.in()), type));
+                && beans.stream().noneMatch(each -> module.isSubtype(module.resultOf(each), type));
         return !isComponent && !Lambdas.of(module).implementing(type).isEmpty();
     }
 
@@ -146,8 +143,7 @@ final class Wiring {
                                 && createsContext(graph.body(each.member()), each.at()))
                 ? origins.stream().anyMatch(isProxy)
                 : beans.stream()
-                        .filter(each -> SpringTransactions.configuresContext(
-                                module.qualified(each.method().result(), each.in())))
+                        .filter(each -> SpringTransactions.configuresContext(module.resultOf(each)))
                         .allMatch(each -> graph.body(each).syntax().expressions().stream()
                                 .map(code -> new Mention(each, code))
                                 .anyMatch(isProxy));
@@ -210,8 +206,7 @@ final class Wiring {
     boolean isOwnManager(String name) {
         return ask("manager", name, () -> {
             List<Member> all = beans.stream()
-                    .filter(each -> SpringTransactions.isManager(
-                            module.qualified(each.method().result(), each.in())))
+                    .filter(each -> SpringTransactions.isManager(module.resultOf(each)))
                     .toList();
             List<Member> chosen = all.size() == 1
                     ? all

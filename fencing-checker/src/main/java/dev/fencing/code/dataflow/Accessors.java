@@ -7,7 +7,6 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Entries;
@@ -131,11 +130,7 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
                                         call.name(),
                                         call.arguments().size())
                                 .stream())
-                .anyMatch(callee -> body.module()
-                        .methods()
-                        .declaration(callee)
-                        .flatMap(Method::body)
-                        .isPresent());
+                .anyMatch(callee -> body.module().methods().withBody(callee).isPresent());
     }
 
     /** In {@code return this.epoch == epoch ? this : new Command(sku, epoch)}, the copy describes both results. */

@@ -51,9 +51,7 @@ public record BeanProperties(ProgramIndex module) {
             if (getter.isEmpty() && field.isEmpty()) {
                 return isAllKnown(at) ? Optional.empty() : Optional.of(new Source.Other(written));
             }
-            at = getter.map(Callee::result)
-                    .orElseGet(() -> module.qualified(
-                            field.orElseThrow().field().type(), field.get().in()));
+            at = getter.map(Callee::result).orElseGet(() -> module.typeOf(field.orElseThrow()));
         }
         return Optional.of(Names.isToken(at) ? new Source.Claim() : new Source.Other(written));
     }
@@ -79,8 +77,7 @@ public record BeanProperties(ProgramIndex module) {
         if (declared.isEmpty()) {
             return properties;
         }
-        for (Method getter : module.type(type).stream()
-                .flatMap(known -> module.hierarchy(known).stream())
+        for (Method getter : module.hierarchyOf(type)
                 .flatMap(known -> known.type().methods().stream())
                 .toList()) {
             if (getter.parameters().isEmpty()

@@ -101,10 +101,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Evaluates a constructor that receives the epoch, because its parameter names do not prove what it stores. */
     boolean construct(Expression.Call call, Callee callee, Value.Bean object, List<Value> arguments) {
-        Optional<Method> method = body.module()
-                .methods()
-                .declaration(callee)
-                .filter(each -> each.body().isPresent());
+        Optional<Method> method = body.module().methods().withBody(callee);
         if (method.isEmpty()
                 || !(receivesClaim(call.arguments(), arguments)
                         || body.receiver().fields().isPresent()
@@ -201,8 +198,8 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     boolean hasMutableLong(String type) {
-        return body.module().type(type).stream()
-                .flatMap(known -> body.module().hierarchy(known).stream())
+        return body.module()
+                .hierarchyOf(type)
                 .anyMatch(in -> in.type().fields().stream()
                         .anyMatch(field -> field.type().equalsIgnoreCase("long") && !isFinal(in, field)));
     }

@@ -4,7 +4,6 @@ import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
@@ -94,10 +93,7 @@ final class CallInliner {
         }
         boolean text = TEXTS.contains(callee.result());
         Optional<ProgramIndex.Known> in = body.module().type(callee.owner());
-        Optional<Method> method = body.module()
-                .methods()
-                .declaration(callee)
-                .filter(each -> each.body().isPresent());
+        Optional<Method> method = body.module().methods().withBody(callee);
         boolean checkedHere = method.isPresent()
                 && Permissions.of(body.module()).isCheckedAtCallers(new Member(in.orElseThrow(), method.get()));
         boolean mutates = object.filter(each -> each.entries().hasClaim()).isPresent()
@@ -200,13 +196,12 @@ final class CallInliner {
      */
     private Optional<Value> implemented(Expression.Call call, Callee callee, List<Value> values, boolean mutates) {
         boolean maps = !callee.isFencedWrite() && !callee.claims() && copiesClaim(call, callee, values);
-        Methods methods = body.module().methods();
+
         List<Callee> targets = mutates || maps ? implementations(callee) : List.of();
         if (targets.isEmpty()
                 || (targets.size() > 1 && !maps)
                 || targets.stream()
-                        .anyMatch(each ->
-                                methods.declaration(each).flatMap(Method::body).isEmpty())) {
+                        .anyMatch(each -> body.module().methods().withBody(each).isEmpty())) {
             return maps && object.isEmpty()
                     ? Optional.of(new Beans(body, evaluator).create(call, callee.result(), true))
                     : Optional.empty();

@@ -8,7 +8,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.TextExpression;
 import java.util.Optional;
@@ -49,7 +48,7 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     private static boolean isEnumConstant(KnownField field) {
-        return field.in().type().kind() == TypeDeclaration.Kind.ENUM
+        return field.in().isEnum()
                 && field.field().type().equals(field.in().type().name());
     }
 
@@ -68,16 +67,12 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
     private Optional<Value> component(Expression object, Function<Known, Optional<String>> field, Span use) {
         return constant(object)
                 .flatMap(each -> component(each, field, use))
-                .or(() -> Value.DeclaredText.anyOf(body
-                        .types()
-                        .of(object)
-                        .flatMap(body.module()::type)
-                        .filter(type -> type.type().kind() == TypeDeclaration.Kind.ENUM)
-                        .stream()
-                        .flatMap(Known::fields)
-                        .filter(ConstantObjects::isEnumConstant)
-                        .map(each -> component(each, field, use).orElseGet(Value::unknown))
-                        .toList()));
+                .or(() -> Value.DeclaredText.anyOf(
+                        body.types().of(object).flatMap(body.module()::type).filter(Known::isEnum).stream()
+                                .flatMap(Known::fields)
+                                .filter(ConstantObjects::isEnumConstant)
+                                .map(each -> component(each, field, use).orElseGet(Value::unknown))
+                                .toList()));
     }
 
     private Optional<Value> component(KnownField constant, Function<Known, Optional<String>> field, Span use) {
@@ -102,7 +97,7 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
                 .filter(each -> each.parameters().isEmpty())
                 .findFirst();
         return declared.isEmpty()
-                ? Optional.of(type.type().kind() == TypeDeclaration.Kind.RECORD ? getter : Names.property(getter))
+                ? Optional.of(type.isRecord() ? getter : Names.property(getter))
                 : declared.flatMap(Trees::onlyResult).map(ConstantObjects::ownName);
     }
 

@@ -15,7 +15,6 @@ import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
@@ -121,7 +120,7 @@ public final class EpochFields {
     }
 
     private boolean leadsToClaim(Known in) {
-        return in.type().kind() == TypeDeclaration.Kind.RECORD
+        return in.isRecord()
                 ? in.type().fields().stream().anyMatch(field -> leadsToClaim(module.qualified(field.type(), in)))
                 : in.type().methods().stream()
                         .anyMatch(method -> method.body().isEmpty()
@@ -185,7 +184,7 @@ public final class EpochFields {
                 .collect(Collectors.groupingBy(each -> Trees.nameOf(each.at().target())));
         return field -> {
             // A compact constructor changes a component by assigning to its parameter.
-            boolean component = in.type().kind() == TypeDeclaration.Kind.RECORD && isMarked(in, field.annotations());
+            boolean component = in.isRecord() && isMarked(in, field.annotations());
             List<Value> values = Stream.concat(
                             field.initializer().map(new FieldValues(module).evaluator(in)::read).stream(),
                             byName.getOrDefault(field.name(), List.of()).stream()

@@ -83,7 +83,7 @@ public record EpochObjects(ProgramIndex module) {
     public Stream<String> epochTypes(String type) {
         return epochFields(type).stream()
                 .flatMap(name -> module.fieldSignature(type, name).stream())
-                .map(each -> module.qualified(each.field().type(), each.in()));
+                .map(module::typeOf);
     }
 
     /** Returns the origin of a value if it is a foreign object, or a list with one. */

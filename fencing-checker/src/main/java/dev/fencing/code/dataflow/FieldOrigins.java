@@ -34,8 +34,7 @@ record FieldOrigins(MethodState body, EpochTypes types, EpochObjects objects) {
                                     : EpochObjects.asForeign(stored.source(), type)
                                             .orElse(stored.source())));
         } else if (object.isForeign()
-                && (isEpoch
-                        || objects.carries(body.module().qualified(field.field().type(), field.in())))) {
+                && (isEpoch || objects.carries(body.module().typeOf(field)))) {
             return Optional.of(object);
         } else if (isEpoch && objects.isUnmarkedRow(type)) {
             return Optional.of(object.isClaim() ? Value.claim() : Value.unknown());
@@ -44,8 +43,7 @@ record FieldOrigins(MethodState body, EpochTypes types, EpochObjects objects) {
         return !isEpoch
                         && body.place().claims()
                         && types.isEpochColumn(field.field())
-                        && types.holdsEpoch(
-                                body.module().qualified(field.field().type(), field.in()))
+                        && types.holdsEpoch(body.module().typeOf(field))
                 ? Optional.of(Value.unknown())
                 : Optional.empty();
     }

@@ -77,8 +77,7 @@ public final class FieldValues {
                     .map(number -> new Value.Plain(
                             new Source.Other(field.name()), Optional.of(number.toString()), Optional.empty()));
         }
-        if (LibraryTypes.mayBeFragment(module.qualified(field.type(), known.in()))
-                && cached(known).orElse(null) instanceof Fragment part) {
+        if (LibraryTypes.mayBeFragment(module.typeOf(known)) && cached(known).orElse(null) instanceof Fragment part) {
             return Optional.of(new Fragment(
                     atUse.apply(part.text()),
                     part.bound(),

@@ -31,10 +31,7 @@ record Finders(MethodState body) {
                 && (isRepository(call)
                         || EpochTypes.of(module).isMapperMethod(callee.owner(), callee.name())
                         || module.methods().signature(callee).stream()
-                                .anyMatch(member -> new MapperInterfaces(module)
-                                                .isMapper(
-                                                        member.in().file(),
-                                                        member.in().type())
+                                .anyMatch(member -> new MapperInterfaces(module).isMapper(member.in())
                                         || member.method().annotations().stream()
                                                 .anyMatch(each -> SqlAnnotations.holding(
                                                                 module.qualified(each.type(), member.in()), false)

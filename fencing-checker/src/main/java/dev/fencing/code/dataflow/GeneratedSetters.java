@@ -60,8 +60,7 @@ record GeneratedSetters(MethodState body, ExpressionEvaluator evaluator) {
                         .allMatch(step -> body.module()
                                 .fieldSignature(name, step.name())
                                 .filter(field -> !epochs.holdsEpoch(field)
-                                        && !epochs.holdsClaim(body.module()
-                                                .qualified(field.field().type(), field.in())))
+                                        && !epochs.holdsClaim(body.module().typeOf(field)))
                                 .isPresent())) {
             body.passEpoch(type.type().name(), build.span(), new Source.Other("the builder never sets it"));
         }

@@ -2,7 +2,6 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
@@ -21,12 +20,7 @@ record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObj
         // A private helper that has been evaluated with these arguments has shown what it does with them.
         if (callee.claims()
                 || body.place().claims()
-                || (body.inlined().containsKey(call)
-                        && body.module()
-                                .methods()
-                                .declaration(callee)
-                                .filter(Method::isPrivate)
-                                .isPresent())) {
+                || (body.inlined().containsKey(call) && body.module().methods().isPrivate(callee))) {
             return;
         }
         object.filter(each -> each.isForeign() && objects.carries(callee.owner()))

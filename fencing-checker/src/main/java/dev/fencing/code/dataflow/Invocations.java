@@ -34,8 +34,7 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
         // A helper that may take its table as an argument is modelled at the call, instead of being evaluated.
         return permissions.isCheckedAtCallers(helper)
                 && permissions.isOnlyCalled(helper)
-                && !LibraryTypes.isStatementBuilder(
-                        module.qualified(helper.method().result(), helper.in()));
+                && !LibraryTypes.isStatementBuilder(module.resultOf(helper));
     }
 
     /** Evaluates a method. If it is in another file, what it does is reported at {@code call}. */

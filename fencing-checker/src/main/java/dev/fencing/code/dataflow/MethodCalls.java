@@ -12,7 +12,6 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
@@ -171,12 +170,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             return Optional.empty();
         }
         boolean kept = SqlValues.isWrite(statements.get(0))
-                || callee.filter(known -> body.module()
-                                        .methods()
-                                        .declaration(known)
-                                        .flatMap(Method::body)
-                                        .isPresent()
-                                && StringTemplates.of(body.module(), known).addsNothing())
+                || callee.filter(
+                                known -> body.module().methods().withBody(known).isPresent()
+                                        && StringTemplates.of(body.module(), known)
+                                                .addsNothing())
                         .isPresent();
         // A method that may not write has already been reported for passing the statement on.
         boolean mayWrite = body.place().method().isEmpty()

@@ -6,7 +6,6 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
@@ -74,13 +73,8 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
     Optional<Value> join(
             Expression.Call call, Callee callee, Receiver receiver, List<Value> arguments, Supplier<Value> declared) {
         List<Supplier<Value>> targets = new ArrayList<>(List.of(declared));
-        Stream<Member> overrides = body.module()
-                        .methods()
-                        .declaration(callee)
-                        .filter(Method::isPrivate)
-                        .isPresent()
-                ? Stream.empty()
-                : overriding(call, callee).stream();
+        Stream<Member> overrides =
+                body.module().methods().isPrivate(callee) ? Stream.empty() : overriding(call, callee).stream();
         Stream<Member> overloads = body.callees()
                 .ambiguousOverloads(call, callee)
                 .flatMap(each -> body.module().methods().signature(each).stream())
@@ -105,8 +99,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
         }
         body.module()
                 .methods()
-                .declaration(callee)
-                .filter(method -> method.body().isPresent())
+                .withBody(callee)
                 .ifPresent(method -> candidates.add(
                         new Member(body.module().type(callee.owner()).orElseThrow(), method)));
         return body.receiver()

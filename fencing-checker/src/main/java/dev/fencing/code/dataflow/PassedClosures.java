@@ -2,7 +2,6 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
@@ -53,8 +52,7 @@ record PassedClosures(MethodState body, ExpressionEvaluator evaluator) {
         boolean runs = body.callees().hasSource(call)
                 ? body.callees()
                         .of(call)
-                        .flatMap(body.module().methods()::declaration)
-                        .flatMap(Method::body)
+                        .flatMap(body.module().methods()::withBody)
                         .isEmpty()
                 : call.name().matches("apply.*|accept|get|call|run|setValues");
         if (!runs

@@ -69,9 +69,9 @@ final class PrivateFieldStrings {
 
     private void solve(Usages usages) {
         for (Known in : Known.in(file)) {
-            in.type().fields().stream()
-                    .filter(field -> isTracked(field) && !isAllowed(field.annotations()))
-                    .map(field -> new KnownField(in, field))
+            in.fields()
+                    .filter(known ->
+                            isTracked(known.field()) && !isAllowed(known.field().annotations()))
                     .filter(field -> usages.reads(field).findAny().isPresent()
                             && usages.accesses(field)
                                     .noneMatch(use -> use.at() instanceof Expression.Select other

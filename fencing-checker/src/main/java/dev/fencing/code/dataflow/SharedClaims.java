@@ -7,12 +7,10 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Usages;
 import java.util.Collections;
@@ -28,7 +26,7 @@ public record SharedClaims(ProgramIndex module) {
     /** Returns a place where the claim in a field is replaced, other than while its object is set up. */
     public Optional<Member> replacedIn(KnownField known) {
         Field field = known.field();
-        String type = module.qualified(field.type(), known.in());
+        String type = module.typeOf(known);
         boolean reference = Names.simple(type).equals("AtomicReference")
                 && field.arguments().size() == 1;
         if ((field.isFinal() && !reference)
@@ -51,12 +49,12 @@ public record SharedClaims(ProgramIndex module) {
     public boolean isRegistry(KnownField known) {
         Field field = known.field();
         if (field.arguments().size() != 2
-                || !Containers.isKeyed(module.qualified(field.type(), known.in()))
+                || !Containers.isKeyed(module.typeOf(known))
                 || !new EpochObjects(module)
                         .carries(module.qualified(field.arguments().get(1), known.in()))) {
             return false;
         }
-        boolean belongsToOneRun = !SourceText.hasModifier(known.in().file(), field.span(), "static")
+        boolean belongsToOneRun = !known.isStatic()
                 && module.mentions()
                         .find(known.in().type().name())
                         .anyMatch(use -> use.at() instanceof Expression.New
@@ -65,7 +63,7 @@ public record SharedClaims(ProgramIndex module) {
                                         .syntax()
                                         .initialized(use.at())
                                         .isPresent());
-        return !belongsToOneRun && known.in().type().kind() != TypeDeclaration.Kind.RECORD;
+        return !belongsToOneRun && !known.in().isRecord();
     }
 
     /** Returns the values that are assigned to a field, or set in the reference that it holds. */

@@ -58,8 +58,8 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
                 module.shared(Cache.class, "", Cache::new).byMethod();
         if (cache.putIfAbsent(callee, NONE) == null) {
             module.methods()
-                    .declaration(callee)
-                    .filter(method -> takesString(method) && method.body().isPresent())
+                    .withBody(callee)
+                    .filter(StringTemplates::takesString)
                     .ifPresent(method -> cache.put(
                             callee,
                             Budget.separately(() -> summarize(
@@ -73,7 +73,7 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
      * All callers of a private method are visible, so they are checked as if its parameters were {@code @ExecutesSql}.
      */
     public static StringTemplates ofPrivate(ProgramIndex module, Callee callee) {
-        return module.methods().declaration(callee).filter(Method::isPrivate).isPresent() ? of(module, callee) : NONE;
+        return module.methods().isPrivate(callee) ? of(module, callee) : NONE;
     }
 
     /** Whether the method is known to build no SQL around its parameters. */

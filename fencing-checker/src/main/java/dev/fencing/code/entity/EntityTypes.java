@@ -9,6 +9,7 @@ import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
@@ -16,7 +17,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -109,10 +109,7 @@ public record EntityTypes(CallGraph graph, FencedEntities entities) {
     boolean mayHoldEntity(String type) {
         return !VALUE_TYPE.matcher(type).matches()
                 && !Containers.isValue(type)
-                && graph.module()
-                        .type(type)
-                        .filter(known -> known.type().kind() == TypeDeclaration.Kind.ENUM)
-                        .isEmpty();
+                && graph.module().type(type).filter(Known::isEnum).isEmpty();
     }
 
     boolean isMapped(String type) {

@@ -18,7 +18,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.FreshValues;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -252,7 +251,7 @@ public final class NewRows {
         if (!call.name().equals(BodySyntax.CONSTRUCTOR)) {
             return isKey(body, call) && body.targetsWithBody(call).isEmpty() ? call.arguments() : List.of();
         }
-        boolean isRecord = entity.in().type().kind() == TypeDeclaration.Kind.RECORD;
+        boolean isRecord = entity.in().isRecord();
         List<String> fields = entity.in().type().fields().stream()
                 .filter(field -> !SourceText.hasModifier(entity.in().file(), field.span(), "static"))
                 .map(Field::name)

@@ -331,8 +331,7 @@ final class OriginTrace {
     /** Returns the arguments whose parameters can hold an entity. Their own types may be unknown. */
     private List<Expression> storable(Expression.Call call) {
         if (body.field(call)
-                .filter(field ->
-                        Containers.isValue(module.qualified(field.field().type(), field.in())))
+                .filter(field -> Containers.isValue(module.typeOf(field)))
                 .isPresent()) {
             return List.of();
         }

@@ -25,8 +25,7 @@ public record BatchParts(CallGraph graph) {
 
     public boolean isBean(Member member) {
         return Names.hasAnnotation(member.method().annotations(), ThreadTransactions::declaresBean)
-                && BatchSteps.isStepOrPart(
-                        graph.module().qualified(member.method().result(), member.in()));
+                && BatchSteps.isStepOrPart(graph.module().resultOf(member));
     }
 
     /** Whether a bean method returns a callback as a part of a step, or passes it to the step's builder. */

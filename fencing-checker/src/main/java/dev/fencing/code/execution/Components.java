@@ -30,7 +30,7 @@ public final class Components {
                 .flatMap(file -> graph.members(file).stream())
                 .filter(each -> graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
                 .flatMap(each -> Stream.concat(
-                        Stream.of(module.qualified(each.method().result(), each.in())),
+                        Stream.of(module.resultOf(each)),
                         graph.body(each).syntax().results(each.method()).stream()
                                 .map(result -> graph.body(each).type(result).name())))
                 .forEach(type -> types.addAll(module.withSupertypes(type)));

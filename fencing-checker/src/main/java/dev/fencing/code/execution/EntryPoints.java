@@ -21,7 +21,6 @@ import dev.fencing.code.resolve.View;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.TypeDeclaration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,9 +133,8 @@ public final class EntryPoints {
 
     /** MyBatis Generator writes a default method for every kind of statement, and most of them are never called. */
     private boolean isDefaultOfMapper(Member member) {
-        return member.in().type().kind() == TypeDeclaration.Kind.INTERFACE
-                && new MapperInterfaces(module)
-                        .isMapper(member.in().file(), member.in().type())
+        return member.in().isInterface()
+                && new MapperInterfaces(module).isMapper(member.in())
                 && !JobCode.isNonJobWriter(member)
                 && !mayBeJob(member);
     }
@@ -206,8 +204,7 @@ public final class EntryPoints {
             return Optional.of(unlessDeclared(member, Start.SHUTDOWN));
         } else if (annotations.stream().anyMatch(ThreadTransactions::isLifecycleCallback)) {
             return Optional.of(
-                    RequestHandlers.isPartOfRequest(
-                                    module.qualified(member.method().result(), member.in()))
+                    RequestHandlers.isPartOfRequest(module.resultOf(member))
                             ? Start.REQUEST
                             : roles.nonJobTables(member).isEmpty() ? Start.UNKNOWN : Start.NON_JOB);
         } else if (annotations.stream().anyMatch(BackgroundWork::suggestsEntryPoint)) {

@@ -17,7 +17,6 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Usages;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -58,9 +57,7 @@ public final class Proxies {
                 || callee.method().isPrivate()
                 || call.name().equals(BodySyntax.CONSTRUCTOR)) {
             // A default method of a repository runs on the proxy.
-            return mayWeave() || caller.in().type().kind() == TypeDeclaration.Kind.INTERFACE
-                    ? Passage.UNKNOWN
-                    : Passage.NEVER;
+            return mayWeave() || caller.in().isInterface() ? Passage.UNKNOWN : Passage.NEVER;
         } else if (!callee.hasBody() || isImplementedByLibrary(callee)) {
             return Passage.ALWAYS;
         }
@@ -168,7 +165,7 @@ public final class Proxies {
 
     private boolean isImplementedByLibrary(Member method) {
         return graph.body(method).stored(StaticType.of(method.className())).isPresent()
-                && method.in().type().kind() == TypeDeclaration.Kind.INTERFACE;
+                && method.in().isInterface();
     }
 
     /** With weaving, and in some other containers, even the calls within an object are intercepted. */

@@ -15,7 +15,6 @@ import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace;
@@ -47,13 +46,11 @@ public final class MapperMethods {
     /** Returns the context of each method, by the qualified name that a mapper file uses for it. */
     public static Map<String, JavaPlace> in(ProgramIndex module) {
         Map<String, JavaPlace> methods = new HashMap<>();
-        module.allTypes()
-                .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
-                .forEach(in -> {
-                    for (Method method : in.type().methods()) {
-                        methods.putIfAbsent(in.type().qualifiedName() + "." + method.name(), place(module, in, method));
-                    }
-                });
+        module.allTypes().filter(Known::isInterface).forEach(in -> {
+            for (Method method : in.type().methods()) {
+                methods.putIfAbsent(in.type().qualifiedName() + "." + method.name(), place(module, in, method));
+            }
+        });
         return Map.copyOf(methods);
     }
 

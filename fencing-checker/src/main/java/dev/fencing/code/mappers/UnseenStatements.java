@@ -42,7 +42,7 @@ public final class UnseenStatements {
             TypeDeclaration type = in.type();
             // The statements of a base mapper belong to the mappers that extend it.
             boolean own = !mappers.contains(type.qualifiedName()) && !extended.contains(type.qualifiedName());
-            if (own && type.kind() == TypeDeclaration.Kind.INTERFACE && interfaces.isMapper(file, type)) {
+            if (own && type.kind() == TypeDeclaration.Kind.INTERFACE && interfaces.isMapper(in)) {
                 type.methods().stream()
                         .filter(method -> interfaces.needsMapperFile(file, method))
                         .findFirst()

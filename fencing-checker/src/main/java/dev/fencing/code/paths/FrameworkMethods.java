@@ -23,7 +23,6 @@ import dev.fencing.code.resolve.View;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.rule.classify.SqlShapes;
 import java.util.List;
@@ -59,7 +58,7 @@ final class FrameworkMethods {
     /** Returns the names that such methods may have. */
     Set<String> names() {
         return module.allTypes()
-                .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE && isDecorated(in))
+                .filter(in -> in.isInterface() && isDecorated(in))
                 .flatMap(in -> module.hierarchy(in).stream()
                         .flatMap(Known::methods)
                         .filter(each -> !Conventions.isPassive(each.method().name())
@@ -155,9 +154,7 @@ final class FrameworkMethods {
     private Stream<String> compiledRepositories(String port) {
         boolean isPlainInterface = graph.isApplication(port)
                 && !orm.isRepository(port)
-                && module.signature(port)
-                        .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
-                        .isPresent();
+                && module.signature(port).filter(Known::isInterface).isPresent();
         return isPlainInterface
                 ? graph.compiled().repositories().stream().filter(each -> module.isSubtype(each, port))
                 : Stream.empty();
@@ -235,7 +232,7 @@ final class FrameworkMethods {
 
     private boolean isDataAccess(String type, Member method) {
         Known in = module.signature(type).orElseThrow();
-        if (new MapperInterfaces(module).isMapper(in.file(), in.type())) {
+        if (new MapperInterfaces(module).isMapper(in)) {
             // javac reads no mapper files. Only a generic mapper has statements that are in none.
             return View.of(module) == View.WHOLE_BUILD
                     && !method.isCompiled()
@@ -250,8 +247,7 @@ final class FrameworkMethods {
         Known in = module.signature(type).orElseThrow();
         return Stream.of(
                         module.withSupertypes(type).stream()
-                                .filter(each -> in.type().kind() == TypeDeclaration.Kind.INTERFACE
-                                        || isLibraryWith(each, name)),
+                                .filter(each -> in.isInterface() || isLibraryWith(each, name)),
                         in.type().annotations().stream().map(each -> module.qualified(each.type(), in)),
                         methods.stream()
                                 .flatMap(method -> method.method().annotations().stream()

@@ -14,7 +14,6 @@ import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Usages;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,8 +53,7 @@ final class Holders {
 
     private Stream<Mention> findReads(KnownField known) {
         String owner = known.in().type().qualifiedName();
-        boolean isConstant = known.in().type().kind() == TypeDeclaration.Kind.ENUM
-                && module.qualified(known.field().type(), known.in()).equals(owner);
+        boolean isConstant = known.in().isEnum() && module.typeOf(known).equals(owner);
         return Stream.concat(
                 byName(known),
                 isConstant

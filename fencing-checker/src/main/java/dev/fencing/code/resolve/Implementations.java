@@ -2,7 +2,6 @@ package dev.fencing.code.resolve;
 
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
@@ -27,10 +26,9 @@ public final class Implementations {
     /** Returns the overrides of a method, or none if a lambda may implement it too. */
     public List<Member> of(Callee open) {
         boolean mayBeLambda = module.type(open.owner())
-                .filter(in ->
-                        module.methods().declaration(open).flatMap(Method::body).isEmpty()
-                                && isFunction(in.type())
-                                && lambdas.computeIfAbsent(open.parameters(), this::hasLambda))
+                .filter(in -> module.methods().withBody(open).isEmpty()
+                        && isFunction(in.type())
+                        && lambdas.computeIfAbsent(open.parameters(), this::hasLambda))
                 .isPresent();
         return mayBeLambda ? List.of() : overrides(open);
     }

@@ -167,9 +167,7 @@ public final class Methods {
         for (String type : types) {
             // Most supertypes have no method of the name, and remembering that costs more than testing it.
             Known source = module.type(type).orElse(null);
-            if (source != null
-                    && source.type().kind() != TypeDeclaration.Kind.RECORD
-                    && of(source, name).isEmpty()) {
+            if (source != null && !source.isRecord() && of(source, name).isEmpty()) {
                 continue;
             }
             Map<Integer, List<Callee>> byArity = callees.computeIfAbsent(type, key -> new HashMap<>(4))
@@ -292,7 +290,7 @@ public final class Methods {
 
     /** Returns the canonical constructor or an accessor of a record. */
     private Optional<Callee> implicit(Known record, String name, int arguments) {
-        if (record.type().kind() != TypeDeclaration.Kind.RECORD) {
+        if (!record.isRecord()) {
             return Optional.empty();
         }
         List<Field> components = record.type().fields().stream()
@@ -330,6 +328,15 @@ public final class Methods {
     /** Returns the source of exactly this overload. */
     public Optional<Method> declaration(Callee callee) {
         return module.type(callee.owner()).flatMap(in -> signature(callee)).map(Member::method);
+    }
+
+    /** Returns the declaration of a method if it has a body. */
+    public Optional<Method> withBody(Callee callee) {
+        return declaration(callee).filter(method -> method.body().isPresent());
+    }
+
+    public boolean isPrivate(Callee callee) {
+        return declaration(callee).filter(Method::isPrivate).isPresent();
     }
 
     /** Returns the method and its overrides, as far as they have a body in the sources. */

@@ -50,8 +50,19 @@ public final class ProgramIndex {
 
         /** Whether it is an interface, or a class in the sources that is declared abstract. */
         public boolean isAbstract() {
-            return type.kind() == TypeDeclaration.Kind.INTERFACE
-                    || SourceText.hasModifier(file, type.span(), "abstract");
+            return isInterface() || SourceText.hasModifier(file, type.span(), "abstract");
+        }
+
+        public boolean isInterface() {
+            return type.kind() == TypeDeclaration.Kind.INTERFACE;
+        }
+
+        public boolean isRecord() {
+            return type.kind() == TypeDeclaration.Kind.RECORD;
+        }
+
+        public boolean isEnum() {
+            return type.kind() == TypeDeclaration.Kind.ENUM;
         }
 
         public boolean isSame(Known other) {
@@ -71,6 +82,10 @@ public final class ProgramIndex {
     public record KnownField(Known in, Field field) {
         public String qualifiedName() {
             return in.type().qualifiedName() + "." + field.name();
+        }
+
+        public boolean isStatic() {
+            return SourceText.hasModifier(in.file(), field.span(), "static");
         }
     }
 
@@ -340,6 +355,11 @@ public final class ProgramIndex {
                 .toList();
     }
 
+    /** The same for a type by its name; none if it is not in the sources. */
+    public Stream<Known> hierarchyOf(String qualified) {
+        return type(qualified).stream().flatMap(in -> hierarchy(in).stream());
+    }
+
     /** Returns the string, or the strings of an array, that an annotation element holds. */
     public List<String> strings(Expression value, Known in) {
         return constants.evaluate(this, value, in);
@@ -358,6 +378,16 @@ public final class ProgramIndex {
     /** Resolves a type name as it is written inside a type. */
     public String qualified(String written, Known in) {
         return names(in.file()).qualified(written, in.type().qualifiedName());
+    }
+
+    /** Returns the qualified name of a field's type. */
+    public String typeOf(KnownField known) {
+        return qualified(known.field().type(), known.in());
+    }
+
+    /** Returns the qualified name of a method's return type. */
+    public String resultOf(Member member) {
+        return qualified(member.method().result(), member.in());
     }
 
     /** Returns the named types of all files. */

@@ -150,7 +150,7 @@ public final class Demand {
 
     /** Whether a type is an interface, whose default methods may call generated ones, or maps a declared table. */
     private boolean isMapperOrDeclared(Known in) {
-        return in.type().kind() == TypeDeclaration.Kind.INTERFACE
+        return in.isInterface()
                 || Entities.of(module).of(in.type().qualifiedName()).stream()
                         .flatMap(entity -> entity.tables().stream())
                         .anyMatch(table -> declared.fenced(table).isPresent()

@@ -146,9 +146,7 @@ final class Exports {
     }
 
     private boolean writesForCallers(Known in, Method method) {
-        return in.type().kind() == TypeDeclaration.Kind.INTERFACE
-                && !in.type().supertypes().isEmpty()
-                && new InheritedWrites(module).isOne(in, method);
+        return in.isInterface() && !in.type().supertypes().isEmpty() && new InheritedWrites(module).isOne(in, method);
     }
 
     private static boolean isString(String type) {

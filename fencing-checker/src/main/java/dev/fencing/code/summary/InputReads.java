@@ -12,7 +12,6 @@ import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.parse.StatementKinds;
@@ -69,9 +68,9 @@ public final class InputReads {
                         .filter(field -> field.field().initializer().isEmpty())
                         .isPresent()
                 && module.implementations().subclasses(callee.owner()).stream()
-                        .allMatch(each -> each.type().kind() == TypeDeclaration.Kind.INTERFACE)
+                        .allMatch(ProgramIndex.Known::isInterface)
                 && graph.declared(callee.owner(), callee.name()).stream()
-                        .anyMatch(method -> method.in().type().kind() == TypeDeclaration.Kind.INTERFACE
+                        .anyMatch(method -> method.in().isInterface()
                                 && !method.hasBody()
                                 && !isConverter(method.in())
                                 && graph.compiledImplementations(method)
@@ -95,7 +94,7 @@ public final class InputReads {
     private boolean isRepository(String type) {
         return new Repositories(module).isWriter(type)
                 || module.type(type)
-                        .filter(in -> new MapperInterfaces(module).isMapper(in.file(), in.type()))
+                        .filter(new MapperInterfaces(module)::isMapper)
                         .isPresent();
     }
 

@@ -151,7 +151,7 @@ public final class MethodSummaries {
     private boolean isMapperMethod(Callee callee) {
         return !callee.isFencedWrite()
                 && module.signature(callee.owner())
-                        .filter(in -> new MapperInterfaces(module).isMapper(in.file(), in.type()))
+                        .filter(new MapperInterfaces(module)::isMapper)
                         .isPresent();
     }
 
@@ -310,8 +310,7 @@ public final class MethodSummaries {
         return bodies.computeIfAbsent(
                 callee,
                 key -> module.methods()
-                        .declaration(callee)
-                        .filter(method -> method.body().isPresent())
+                        .withBody(callee)
                         .flatMap(method -> Budget.separately(() -> Invocation.of(
                                         module, module.type(callee.owner()).orElseThrow(), method)
                                 .body())));

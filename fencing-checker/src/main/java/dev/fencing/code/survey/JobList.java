@@ -17,10 +17,10 @@ import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.rule.SurveyedJob.Protection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -242,10 +242,7 @@ final class JobList {
         Member entry = job.member();
         return graph.module().methods().callee(entry).parameterTypes().stream()
                 .filter(type -> job.kind().startsWith(RUN_BY)
-                        && graph.module()
-                                .type(type)
-                                .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
-                                .isPresent())
+                        && graph.module().type(type).filter(Known::isInterface).isPresent())
                 .collect(Collectors.toSet());
     }
 

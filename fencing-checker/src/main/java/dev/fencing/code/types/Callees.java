@@ -18,7 +18,6 @@ import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import java.util.IdentityHashMap;
@@ -133,7 +132,7 @@ public final class Callees {
     }
 
     private boolean isVisible(Callee callee) {
-        return module.methods().declaration(callee).filter(Method::isPrivate).isEmpty()
+        return !module.methods().isPrivate(callee)
                 || module.type(callee.owner())
                         .filter(in -> in.file()
                                 .path()

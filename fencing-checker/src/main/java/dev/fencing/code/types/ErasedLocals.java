@@ -107,8 +107,8 @@ record ErasedLocals(BodyTypes types) {
 
     /** To choose among overloads would need the very type that is being inferred. */
     private Stream<Member> namesakes(Expression.Call call) {
-        return types.module.type(types.type(types.receiver(call)).name()).stream()
-                .flatMap(in -> types.module.hierarchy(in).stream())
+        return types.module
+                .hierarchyOf(types.type(types.receiver(call)).name())
                 .flatMap(in ->
                         types.module.methods().of(in, call.name()).stream().map(method -> new Member(in, method)));
     }

@@ -9,7 +9,6 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.NullDefaults;
-import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
@@ -61,9 +60,7 @@ record FinalFields(ProgramIndex module) {
     List<Mention> values(KnownField known, Member maker, Expression.New made) {
         BodyTypes types = BodyTypes.in(module, maker);
         TypeDeclaration type = known.in().type();
-        if (made.body().isPresent()
-                || !types.type(made).name().equals(type.qualifiedName())
-                || SourceText.hasModifier(known.in().file(), known.field().span(), "static")) {
+        if (made.body().isPresent() || !types.type(made).name().equals(type.qualifiedName()) || known.isStatic()) {
             return List.of();
         }
         if (type.kind() == TypeDeclaration.Kind.RECORD) {

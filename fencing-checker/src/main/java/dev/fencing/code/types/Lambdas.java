@@ -10,7 +10,6 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
@@ -63,8 +62,7 @@ public final class Lambdas {
                 && (types.callees().hasSource(call)
                         ? types.callees()
                                 .of(call)
-                                .flatMap(module.methods()::declaration)
-                                .flatMap(Method::body)
+                                .flatMap(module.methods()::withBody)
                                 .isEmpty()
                         : call.name().matches("get(As.*)?|apply.*|accept|test|run"));
     }

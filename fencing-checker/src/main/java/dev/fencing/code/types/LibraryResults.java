@@ -11,7 +11,6 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,9 +27,7 @@ record LibraryResults(BodyTypes types) {
         if (types.module.hasSupertype(receiver.name(), each -> LibraryTypes.isFieldOfItself(each, name))) {
             Repositories repositories = new Repositories(types.module);
             return passedToLibrary(receiver)
-                    .filter(each ->
-                            types.module.type(each.name()).orElseThrow().type().kind()
-                                    == TypeDeclaration.Kind.INTERFACE)
+                    .filter(each -> types.module.type(each.name()).orElseThrow().isInterface())
                     .filter(each -> hasUsedMethod(each, access)
                             || (repositories.entity(each).isPresent() && !repositories.isAssumed(each.name())))
                     .findFirst()
@@ -76,8 +73,8 @@ record LibraryResults(BodyTypes types) {
     private boolean hasUsedMethod(StaticType type, Expression value) {
         return types.syntax().isQualifier(value)
                 && types.syntax().container(value).orElse(null) instanceof Expression use
-                && types.module.type(type.name()).stream()
-                        .flatMap(in -> types.module.hierarchy(in).stream())
+                && types.module
+                        .hierarchyOf(type.name())
                         .anyMatch(in -> !types.module
                                 .methods()
                                 .of(in, Trees.methodOf(use))

@@ -120,7 +120,7 @@ public record Repositories(ProgramIndex module) {
     /** A mapper's entity needs no annotation. Classes pass too many other types to their supertypes to assume that. */
     private boolean isEntity(String type, ProgramIndex.Known repository) {
         return Entities.of(module).of(type).isPresent()
-                || (repository.type().kind() == TypeDeclaration.Kind.INTERFACE
+                || (repository.isInterface()
                         && module.type(type)
                                 .filter(each -> each.type().kind() == TypeDeclaration.Kind.CLASS)
                                 .isPresent());

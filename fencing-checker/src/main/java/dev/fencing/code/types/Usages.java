@@ -12,7 +12,6 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -85,8 +84,7 @@ public record Usages(ProgramIndex module) {
      * class.
      */
     public Stream<Mention> reads(KnownField field) {
-        Stream<Mention> indirect = field.in().type().kind() != TypeDeclaration.Kind.ENUM
-                        || field.field().isPrivate()
+        Stream<Mention> indirect = !field.in().isEnum() || field.field().isPrivate()
                 ? Stream.empty()
                 : module.mentions()
                         .find(field.in().type().name())

@@ -58,7 +58,7 @@ public record JobAdvice(CallGraph graph) {
 
     /** Whether the method returns a future, a stream or the like, which a job may not. */
     public boolean hasDeferredResult(Member member) {
-        String result = graph.module().qualified(member.method().result(), member.in());
+        String result = graph.module().resultOf(member);
         return Stream.concat(Stream.of(result), graph.module().withSupertypes(result).stream())
                 .filter(type -> graph.module().type(type).isEmpty())
                 .anyMatch(Frameworks::isDeferredResult);

@@ -123,8 +123,7 @@ public final class ClaimMethodCheck {
                                 .isPresent()
                         && module.methods()
                                 .signature(callee)
-                                .filter(each -> new MapperInterfaces(module)
-                                        .isMapper(each.in().file(), each.in().type()))
+                                .filter(each -> new MapperInterfaces(module).isMapper(each.in()))
                                 .isEmpty())
                 : bodies.stream().map(each -> module.methods().callee(each)).anyMatch(claiming);
     }

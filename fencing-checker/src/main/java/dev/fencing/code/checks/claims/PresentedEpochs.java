@@ -18,7 +18,6 @@ import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
@@ -146,9 +145,8 @@ public final class PresentedEpochs {
                 .map(in -> in.type().methods().stream()
                         .filter(method -> !method.name().equals(BodySyntax.CONSTRUCTOR))
                         .anyMatch(method -> presents(module.methods().callee(in, method), EpochResults.RECEIVER)))
-                .orElseGet(() -> module.signature(type)
-                        .filter(in -> in.type().kind() != TypeDeclaration.Kind.RECORD)
-                        .isPresent());
+                .orElseGet(() ->
+                        module.signature(type).filter(in -> !in.isRecord()).isPresent());
     }
 
     /** Bytecode shows no values, but it shows that a method with no other epoch hands one to a fenced write. */

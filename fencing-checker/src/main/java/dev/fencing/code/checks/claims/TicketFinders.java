@@ -15,7 +15,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
@@ -43,7 +42,7 @@ public record TicketFinders(DeclaredSql declared, Declarations entities) {
             return;
         }
         module.allTypes()
-                .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
+                .filter(ProgramIndex.Known::isInterface)
                 .flatMap(in -> Member.of(in).stream())
                 .forEach(member -> {
                     Callee callee = module.methods().callee(member);

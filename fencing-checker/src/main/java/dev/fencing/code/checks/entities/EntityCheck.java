@@ -23,7 +23,6 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
@@ -170,7 +169,7 @@ public record EntityCheck(ProgramIndex module, Declarations declarations) {
                             .own(StaticType.of(type), method.span(), method.name()));
             return;
         }
-        boolean derived = known.type().kind() == TypeDeclaration.Kind.INTERFACE
+        boolean derived = known.isInterface()
                 && method.body().isEmpty()
                 && LibraryTypes.isDerivedWrite(
                         module.withSupertypes(known.type().qualifiedName()),

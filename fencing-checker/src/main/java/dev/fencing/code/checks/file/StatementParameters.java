@@ -10,7 +10,6 @@ import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
@@ -116,7 +115,7 @@ public record StatementParameters(
 
     /** Returns the member if it is an abstract interface method. */
     public static Optional<InterfaceMethod> at(EnclosingMember place) {
-        return place.in().type().kind() == TypeDeclaration.Kind.INTERFACE
+        return place.in().isInterface()
                 ? place.method()
                         .filter(method -> method.body().isEmpty())
                         .map(method -> named(place.in(), method, place.epochs()))

@@ -175,7 +175,7 @@ public final class Entities {
     /** Returns the entity for the type argument of a repository, which needs no mapping annotation. */
     public Optional<Entity> ofRows(String type) {
         return of(type).or(() -> module.type(type)
-                .or(() -> module.signature(type).filter(each -> each.type().kind() != TypeDeclaration.Kind.INTERFACE))
+                .or(() -> module.signature(type).filter(each -> !each.isInterface()))
                 .map(unmapped -> new Entity(
                         unmapped, unmapped.type().name(), tables.rows(unmapped), tables.collections(unmapped), false)));
     }

@@ -9,7 +9,6 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.table.EntityName;
 import dev.fencing.table.Identifier;
 import dev.fencing.table.MappedClass;
@@ -158,7 +157,7 @@ public final class EntityTables {
                 module.mappedType(attribute.target())
                         .filter(child -> attribute.isPersistent()
                                 && attribute.annotation("ReadOnlyProperty").isEmpty()
-                                && child.type().kind() != TypeDeclaration.Kind.ENUM
+                                && !child.isEnum()
                                 && seen.add(field.qualifiedName()))
                         .ifPresent(child -> {
                             pending.add(child);

@@ -14,7 +14,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.Callee;
 import java.util.List;
@@ -97,8 +96,7 @@ public record InheritedWrites(ProgramIndex module) {
     }
 
     private boolean isMapper(Known in) {
-        return in.type().kind() == TypeDeclaration.Kind.INTERFACE
-                && isMapper(in.type().qualifiedName());
+        return in.isInterface() && isMapper(in.type().qualifiedName());
     }
 
     private boolean isMapper(String type) {

@@ -6,9 +6,9 @@ import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.TypeDeclaration;
 import java.util.Set;
 
 /** Recognises mapper interfaces, and where the SQL of their methods comes from. */
@@ -17,10 +17,10 @@ public record MapperInterfaces(ProgramIndex module) {
     /** The return types that a write can have. */
     private static final Set<String> RESULTS = Set.of("void", "int", "Integer", "long", "Long", "boolean", "Boolean");
 
-    public boolean isMapper(SourceFile file, TypeDeclaration type) {
-        Names names = module.names(file);
-        return type.annotations().stream().anyMatch(each -> MyBatis.isMapper(names.qualified(each.type(), "")))
-                || module.hasSupertype(type.qualifiedName(), MyBatis::isMapper);
+    public boolean isMapper(Known in) {
+        Names names = module.names(in.file());
+        return in.type().annotations().stream().anyMatch(each -> MyBatis.isMapper(names.qualified(each.type(), "")))
+                || module.hasSupertype(in.type().qualifiedName(), MyBatis::isMapper);
     }
 
     /** Whether a method may write with SQL that is neither in its annotations nor generated. */

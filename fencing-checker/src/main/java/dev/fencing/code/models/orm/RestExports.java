@@ -14,7 +14,6 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
@@ -62,7 +61,7 @@ public record RestExports(ProgramIndex module, FencedEntities entities) {
 
     private Stream<Finding> problems(Known repository, SourceFile file, Span at, String kind) {
         String name = repository.type().qualifiedName();
-        if (repository.type().kind() != TypeDeclaration.Kind.INTERFACE
+        if (!repository.isInterface()
                 || isHidden(repository.type().annotations())
                 || Trees.hasAnnotation(repository.type().annotations(), "NoRepositoryBean")
                 || !exportsWrites(name)) {
