@@ -9,6 +9,7 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Repositories;
@@ -54,6 +55,10 @@ public final class TypedBody {
 
     public StaticType type(Expression expression) {
         return types.type(expression);
+    }
+
+    public StaticType typeOf(Parameter parameter) {
+        return types.type(syntax.declaredBy(parameter));
     }
 
     public Expression receiver(Expression access) {

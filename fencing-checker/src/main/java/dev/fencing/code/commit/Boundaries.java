@@ -111,7 +111,7 @@ record Boundaries(Interpreter run) {
         }
         Closure closure = arguments.get(arguments.size() - 1).closure().orElseThrow();
         Code code = (inner, handle, state) -> run.closure(inner, closure, List.of(handle), state);
-        Span at = call.call().span();
+        Span at = call.span();
         String name = "the callback of " + call.name() + "() in " + frame.name();
         if (run.model.wiring().isTemplateCall(frame.body(), call.call())) {
             Set<Propagation> propagations = arguments.size() > 1

@@ -115,7 +115,7 @@ final class Buffers {
         BodySyntax syntax = body.syntax();
         StaticType type = body.type(use.at());
         // A claim is judged by where it was fetched.
-        if (use.member().isConstructor() || model.types().of(type) != ClaimTypes.Count.NONE) {
+        if (use.member().isConstructor() || model.types().holdsClaims(type)) {
             return false;
         }
         boolean isData = type.isContainer()
@@ -174,7 +174,7 @@ final class Buffers {
     private boolean mayStoreJob(TypedBody body, Expression change) {
         BodySyntax syntax = body.syntax();
         return syntax.ingredients(change)
-                .anyMatch(each -> model.types().of(body.type(each)) != ClaimTypes.Count.NONE
+                .anyMatch(each -> model.types().holdsClaims(body.type(each))
                         || (each instanceof Expression.Call call
                                 && body.targets(call).stream().anyMatch(model.claimMethods()::areReachedFrom))
                         || syntax.variable(each)

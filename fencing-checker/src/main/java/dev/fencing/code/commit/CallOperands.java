@@ -57,7 +57,7 @@ final class CallOperands implements Goal {
 
     @Override
     public void called(SourceCalls.Invocation call, ClaimKeys keys) {
-        TypedBody body = call.frame().body();
+        TypedBody body = call.body();
         boolean mixes = Tracked.from(call.operands()).claims().size() > 1;
         for (Member callee : model.targets(body, call.call())) {
             mixes |= !ofCallee.apply(callee).stream()
@@ -68,6 +68,6 @@ final class CallOperands implements Goal {
         for (Member callee : model.indirectCallees(body, call.call())) {
             mixes |= !ofCallee.apply(callee).stream().allMatch(each -> keys.holds(each, task, call.arguments()));
         }
-        mixing.merge(call.call().span(), mixes, Boolean::logicalOr);
+        mixing.merge(call.span(), mixes, Boolean::logicalOr);
     }
 }

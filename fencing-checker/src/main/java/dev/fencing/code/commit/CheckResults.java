@@ -90,11 +90,10 @@ record CheckResults(TransactionModel model) {
     private static boolean mapsEachRow(SourceCalls.Invocation call) {
         return call.arguments().isEmpty()
                 || call.call().arguments().stream()
-                        .anyMatch(each -> StatementApis.isRowMapper(
-                                        call.frame().body().type(each).name())
-                                || each instanceof Expression.ClassLiteral)
-                || call.arguments().stream()
-                        .flatMap(each -> each.closure().stream())
+                        .anyMatch(each ->
+                                StatementApis.isRowMapper(call.body().type(each).name())
+                                        || each instanceof Expression.ClassLiteral)
+                || call.closures()
                         .reduce((setter, last) -> last)
                         .filter(each -> each.parameters() == 2)
                         .isPresent();

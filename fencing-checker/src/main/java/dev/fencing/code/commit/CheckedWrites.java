@@ -121,25 +121,22 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                     || !Interpreter.run(model, proof, callee, Passage.ALWAYS)
                     || !proof.faults.isEmpty();
         }
-        TypedBody body = model.graph().body(caller);
-        boolean isInTransaction = model.advice(caller).transaction().isPresent()
-                || body.syntax().calls().stream()
-                        .anyMatch(each -> model.sql().controls(body, each)
-                                || (each.span().contains(call.span())
-                                        && model.wiring().isTemplateCall(body, each)));
-        return hasBoundary(callee) && !isInTransaction && isOnlyFence();
+        boolean isInTransaction =
+                hasBoundary(caller, template -> template.span().contains(call.span()));
+        return hasBoundary(callee, any -> true) && !isInTransaction && isOnlyFence();
     }
 
     private boolean claimsInTransaction(Member member) {
-        return model.claimMethods().areReachedFrom(member) && hasBoundary(member);
+        return model.claimMethods().areReachedFrom(member) && hasBoundary(member, any -> true);
     }
 
-    private boolean hasBoundary(Member member) {
+    /** {@code counts} selects the calls that may be those of a template. */
+    private boolean hasBoundary(Member member, Predicate<Expression.Call> counts) {
         TypedBody body = model.graph().body(member);
         return model.advice(member).transaction().isPresent()
                 || body.syntax().calls().stream()
                         .anyMatch(call -> model.sql().controls(body, call)
-                                || model.wiring().isTemplateCall(body, call));
+                                || (counts.test(call) && model.wiring().isTemplateCall(body, call)));
     }
 
     /** Whether the application fences by its own claims alone, so that the runtime is no remedy. */

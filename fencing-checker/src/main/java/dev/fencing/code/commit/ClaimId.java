@@ -39,4 +39,8 @@ record ClaimId(int origin, boolean many) {
                 ? one
                 : Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());
     }
+
+    static <T> Set<T> without(Set<T> all, Set<T> removed) {
+        return all.stream().filter(each -> !removed.contains(each)).collect(Collectors.toSet());
+    }
 }

@@ -54,14 +54,12 @@ final class ClaimMethods {
         Callee callee = model.callee(member);
         TypedBody body = graph.body(member);
         boolean isGivenClaim = (!callee.epochs().isEmpty() && !model.claims(member))
-                || model.types().of(StaticType.of(member.className())) != ClaimTypes.Count.NONE
+                || model.types().holdsClaims(StaticType.of(member.className()))
                 || member.method().parameters().stream()
-                        .anyMatch(each ->
-                                model.types().of(body.types().type(body.syntax().declaredBy(each)))
-                                        != ClaimTypes.Count.NONE)
+                        .anyMatch(each -> model.types().holdsClaims(body.typeOf(each)))
                 || body.syntax().expressions().stream()
                         .anyMatch(each -> body.types().ownField(each).isPresent()
-                                && model.types().of(body.type(each)) != ClaimTypes.Count.NONE);
+                                && model.types().holdsClaims(body.type(each)));
         return !isGivenClaim
                 && model.links().from(member).stream()
                                 .filter(link -> claiming.contains(link.callee()))

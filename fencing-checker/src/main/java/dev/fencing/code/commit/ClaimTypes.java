@@ -37,6 +37,10 @@ final class ClaimTypes {
         return inner == Count.NONE || Names.simple(type.name()).equals("Optional") ? inner : Count.MANY;
     }
 
+    boolean holdsClaims(StaticType type) {
+        return of(type) != Count.NONE;
+    }
+
     private Count of(String type) {
         Count known = counts.putIfAbsent(
                 type,

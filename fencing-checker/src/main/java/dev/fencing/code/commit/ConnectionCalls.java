@@ -2,7 +2,6 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.StatementApis;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -10,7 +9,7 @@ import java.util.Set;
 record ConnectionCalls(Interpreter run) {
 
     /** Evaluates a call of a library, if it is one of those. */
-    Optional<List<State.Result>> call(SourceCalls.Invocation call, State state) {
+    Optional<State.Result> call(SourceCalls.Invocation call, State state) {
         Frame frame = call.frame();
         String owner = call.owner();
         ConnectionId connection = call.receiver().connection();
@@ -19,11 +18,9 @@ record ConnectionCalls(Interpreter run) {
                     .allMatch(pool -> run.model.wiring().isOwnPool(frame.member(), pool));
             ConnectionId lent = joins ? lent(call, frame.scope().thread(), state) : ConnectionId.UNKNOWN;
             run.failures.ofLibrary(call, state, state);
-            return Optional.of(
-                    List.of((lent.keepsSession() ? forget(state, lent, frame) : state).giving(Tracked.on(lent))));
+            return Optional.of((lent.keepsSession() ? forget(state, lent, frame) : state).giving(Tracked.on(lent)));
         } else if (SpringTransactions.returnsStatus(owner, call.name())) {
-            return Optional.of(
-                    List.of(state.giving(Tracked.on(frame.scope().aspect().or(ConnectionId.UNKNOWN)))));
+            return Optional.of(state.giving(Tracked.on(frame.scope().aspect().or(ConnectionId.UNKNOWN))));
         } else if (StatementApis.releasesThreadConnection(owner, call.name())) {
             ConnectionId released = call.arguments().isEmpty()
                     ? ConnectionId.UNKNOWN
@@ -31,20 +28,19 @@ record ConnectionCalls(Interpreter run) {
             State after = released.keepsSession()
                     ? closed(state, released, Gap.mayCommit("releasing the connection in " + frame.name()))
                     : state;
-            return Optional.of(List.of(after.giving(Tracked.UNKNOWN)));
+            return Optional.of(after.giving(Tracked.UNKNOWN));
         } else if (call.name().equals("setRollbackOnly")) {
-            return Optional.of(List.of(
-                    state.update(connection, Transaction::markedForRollback).giving(Tracked.UNKNOWN)));
+            return Optional.of(
+                    state.update(connection, Transaction::markedForRollback).giving(Tracked.UNKNOWN));
         } else if (connection.isNone() && StatementApis.opensConnection(owner, call.name())) {
             run.failures.ofLibrary(call, state, state);
-            ConnectionId opened =
-                    ConnectionId.ofSession(run.place(frame, call.call().span()));
-            return Optional.of(List.of(forget(state, opened, frame).giving(Tracked.on(opened))));
+            ConnectionId opened = ConnectionId.ofSession(run.place(frame, call.span()));
+            return Optional.of(forget(state, opened, frame).giving(Tracked.on(opened)));
         } else if (run.model.sql().controls(frame.body(), call.call())
                 || (call.name().equals("close") && StatementApis.keepsConnection(owner))) {
             State after = control(call, run.escape(frame, call.arguments(), state));
             run.failures.ofLibrary(call, after, after);
-            return Optional.of(List.of(after.giving(call.name().equals("begin") ? call.receiver() : Tracked.UNKNOWN)));
+            return Optional.of(after.giving(call.name().equals("begin") ? call.receiver() : Tracked.UNKNOWN));
         }
         return Optional.empty();
     }
@@ -53,7 +49,7 @@ record ConnectionCalls(Interpreter run) {
     ConnectionId lent(SourceCalls.Invocation call, ConnectionId connection, State state) {
         return connection.equals(call.frame().scope().thread())
                         && state.on(connection).isEmpty()
-                ? ConnectionId.ofSession(run.place(call.frame(), call.call().span()))
+                ? ConnectionId.ofSession(run.place(call.frame(), call.span()))
                 : connection;
     }
 

@@ -55,9 +55,7 @@ record DatabaseCalls(Interpreter run) {
                 connection(call, run.model.wiring().joinsThread(frame.member(), call.call(), run.goal.trustsWiring()));
         List<ExecutedSql.Sql> sql =
                 run.model.sql().of(frame.body(), call.call(), frame.call().callers());
-        Optional<Closure> callback = call.arguments().stream()
-                .flatMap(each -> each.closure().stream())
-                .findFirst();
+        Optional<Closure> callback = call.closures().findFirst();
         boolean passesConnection = callback.isPresent()
                 && call.arguments().get(0).closure().isPresent()
                 && frame.body().operations(call.call()).contains(new Operation.Passes("java.sql.Connection"));
@@ -135,8 +133,7 @@ record DatabaseCalls(Interpreter run) {
     }
 
     private static ConnectionId connection(SourceCalls.Invocation call, boolean joinsThread) {
-        if (StatementApis.runsLater(call.name())
-                && call.frame().body().targets(call.call()).isEmpty()) {
+        if (StatementApis.runsLater(call.name()) && call.targets().isEmpty()) {
             return ConnectionId.UNKNOWN;
         }
         return call.receiver()
@@ -165,7 +162,7 @@ record DatabaseCalls(Interpreter run) {
         Goal.Execution execution = new Goal.Execution(
                 frame,
                 run.root(frame, call.call()),
-                call.call().span(),
+                call.span(),
                 isLate ? frame.scope().context() : connection,
                 sites,
                 value.claims(),
@@ -174,7 +171,7 @@ record DatabaseCalls(Interpreter run) {
         // After a deadlock, MySQL has rolled back and released the locks, and takes further statements.
         run.failures.ofLibrary(call, state, state.updateAll(Transaction::restarted));
         Set<ClaimId> claims = new CheckedClaims(run).of(call, connection, sql, state);
-        StaticType type = frame.body().type(call.call());
+        StaticType type = call.type();
         Tracked result = Containers.isValue(type.name()) ? value.with(Tracked.Handle.NONE) : value;
         Sent statement = new Sent(run, call, connection, sql);
         if (claims.isEmpty()) {

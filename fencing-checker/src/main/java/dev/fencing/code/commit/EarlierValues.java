@@ -57,7 +57,7 @@ final class EarlierValues {
             IntStream.range(0, call.arguments().size())
                     .filter(i -> !call.arguments().get(i).claims().isEmpty()
                             && !keys.isOnlyArgument(call.arguments().get(i)))
-                    .forEach(calls.computeIfAbsent(call.call().span(), key -> new HashSet<>())::add);
+                    .forEach(calls.computeIfAbsent(call.span(), key -> new HashSet<>())::add);
         }
     }
 }

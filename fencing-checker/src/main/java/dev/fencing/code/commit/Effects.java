@@ -83,7 +83,7 @@ final class Effects {
         boolean takesClaim = !callee.epochs().isEmpty()
                 || callee.parameterTypes().stream()
                         .anyMatch(type -> !type.startsWith("dev.fencing.")
-                                && model.types().of(StaticType.of(type)) != ClaimTypes.Count.NONE);
+                                && model.types().holdsClaims(StaticType.of(type)));
         return takesClaim
                 && !member.isConstructor()
                 && (member.hasBody()

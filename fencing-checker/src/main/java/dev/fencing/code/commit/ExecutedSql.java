@@ -281,7 +281,7 @@ final class ExecutedSql {
                         .filter(each -> each.bound().exact() || isOnlySource(call, execution.use(), each.argument()))
                         .map(each -> bound(
                                 state.get(call.frame().slot(each.argument().span())),
-                                call.frame().body().type(each.argument()).name(),
+                                call.body().type(each.argument()).name(),
                                 parameter,
                                 each.bound())),
                 false);
@@ -289,8 +289,8 @@ final class ExecutedSql {
 
     /** Whether one expression builds and executes a statement, and binds nothing but the properties of one object. */
     private boolean isOnlySource(SourceCalls.Invocation call, SqlUse use, Expression object) {
-        TypedBody body = call.frame().body();
-        Span whole = call.call().span();
+        TypedBody body = call.body();
+        Span whole = call.span();
         return graph.isApplication(body.type(object).name())
                 && whole.contains(object.span())
                 && whole.contains(use.at())

@@ -43,7 +43,7 @@ record ExpressionInterpreter(Interpreter run) {
     private boolean mayWrapItsCode(Frame frame, Expression closure) {
         ProgramIndex module = run.model.module();
         String type = closure instanceof Expression.New made
-                ? module.qualified(made.type(), frame.member().in())
+                ? run.qualified(frame, made.type())
                 : frame.body().type(closure).name();
         return module.withSupertypes(type).stream()
                 .flatMap(each -> module.type(each).stream())
@@ -219,17 +219,10 @@ record ExpressionInterpreter(Interpreter run) {
         Optional<KnownField> field = Optional.empty();
         if (pattern instanceof Expression.TypePattern outer
                 && outer.components().contains(part)) {
-            field =
-                    run
-                            .model
-                            .keyFields()
-                            .fields(run.model
-                                    .module()
-                                    .qualified(
-                                            outer.type().name(), frame.member().in()))
-                            .stream()
-                            .skip(outer.components().indexOf(part))
-                            .findFirst();
+            String type = run.qualified(frame, outer.type().name());
+            field = run.model.keyFields().fields(type).stream()
+                    .skip(outer.components().indexOf(part))
+                    .findFirst();
         }
         return run.identities.then(
                 whole, field.map(Identity.Step::of).orElse(new Identity.Step("", part.name(), false)));
@@ -254,13 +247,13 @@ record ExpressionInterpreter(Interpreter run) {
                             frame,
                             name,
                             types.named(select.target()).isPresent()
-                                            && run.model.types().of(types.type(name)) == ClaimTypes.Count.NONE
+                                            && !run.model.types().holdsClaims(types.type(name))
                                     ? owner.with(Tracked.INPUT.named(Optional.of(Identity.SETTINGS)))
                                     : owner))
                     .toList();
         }
         StaticType type = types.type(name);
-        boolean holdsClaim = run.model.types().of(type) != ClaimTypes.Count.NONE;
+        boolean holdsClaim = run.model.types().holdsClaims(type);
         Tracked self = frame.call().self();
         if (field.isPresent() && StatementApis.keepsConnection(type.name())) {
             // Other threads may commit on it, which only the proof of a lock has always ruled out.
@@ -292,15 +285,14 @@ record ExpressionInterpreter(Interpreter run) {
                 .asExact(whole.exact())
                 .named(run.identities.part(frame, access, whole))
                 .asEpoch(whole.exact() && run.model.types().readsEpoch(frame.body(), access))
-                .with(new Tracked.Handle(ConnectionId.NONE, whole.handle().context(), Set.of()));
+                .with(whole.handle().onlyContext());
         return run.typed(frame, access.span(), frame.body().type(access), owner.with(value));
     }
 
     private List<State.Result> created(Frame frame, Expression.New created, State state) {
         Optional<TypeDeclaration> type = created.body();
         if (type.isEmpty()) {
-            String name =
-                    run.model.module().qualified(created.type(), frame.member().in());
+            String name = run.qualified(frame, created.type());
             return run.calls.call(frame, frame.syntax().asCall(created), state).stream()
                     .map(each -> each.with(each.value()
                             .is(Constant.NOT_NULL)
@@ -368,8 +360,7 @@ record ExpressionInterpreter(Interpreter run) {
                                     thrown.source(),
                                     thrown.unchecked() || frame.checked().isEmpty()));
         } else {
-            frame.exits().raise(exception.state(), Thrown.ANY_UNCHECKED);
-            frame.checked().forEach(type -> frame.exits().raise(exception.state(), Thrown.anyOf(type)));
+            run.failures.ofUnknownCode(frame, exception.state());
         }
     }
 }

@@ -67,7 +67,7 @@ record Failures(Interpreter run) {
 
     /** A row mapper, a comparator or an entity is code of the application. Closures add their exceptions themselves. */
     private static boolean isGivenObjects(SourceCalls.Invocation call) {
-        TypedBody body = call.frame().body();
+        TypedBody body = call.body();
         return body.syntax()
                 .chain(call.call())
                 .flatMap(step -> step instanceof Expression.Call each ? each.arguments().stream() : Stream.empty())

@@ -8,7 +8,6 @@ import dev.fencing.code.resolve.StaticType;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Follows connections, prepared statements and persistence contexts through calls that run no statement. */
 record Handles(Interpreter run) {
@@ -16,7 +15,7 @@ record Handles(Interpreter run) {
     /** Returns the database object that a call's result is made from: its receiver, or what a wrapper is given. */
     Tracked.Handle ofResult(SourceCalls.Invocation call, StaticType type) {
         Set<Site> own = call.sites().stream()
-                .filter(site -> !run.model.changesEntity(call.frame().body(), call.call(), site))
+                .filter(site -> !run.model.changesEntity(call.body(), call.call(), site))
                 .collect(Collectors.toSet());
         Tracked.Handle handle =
                 wraps(call) ? call.arguments().get(0).handle() : call.receiver().handle();
@@ -40,16 +39,11 @@ record Handles(Interpreter run) {
     /** Code that is not followed may commit on a connection that it is given. */
     State handOver(SourceCalls.Invocation call, State state) {
         run.goal.handedOver(call);
-        boolean isGiven = IntStream.range(
-                        0,
-                        Math.min(
-                                call.arguments().size(), call.call().arguments().size()))
+        boolean isGiven = call.positions()
                 .anyMatch(i -> !List.of(ConnectionId.NONE, call.receiver().connection())
                                 .contains(call.arguments().get(i).connection())
-                        && !StatementApis.isPartOfStatement(call.frame()
-                                .body()
-                                .type(call.call().arguments().get(i))
-                                .name()));
+                        && !StatementApis.isPartOfStatement(
+                                call.body().type(call.call().arguments().get(i)).name()));
         return isGiven && !wraps(call) && run.goal.followsDatabase()
                 ? run.mayCommit(
                         state,
@@ -58,7 +52,7 @@ record Handles(Interpreter run) {
     }
 
     private static ConnectionId connectionOfResult(SourceCalls.Invocation call, StaticType type, ConnectionId given) {
-        if (given.isNone() || !call.frame().body().targets(call.call()).isEmpty()) {
+        if (given.isNone() || !call.targets().isEmpty()) {
             return ConnectionId.NONE;
         }
         return !wraps(call) && StatementApis.leadsToPool(call.name(), type.name()) ? ConnectionId.UNKNOWN : given;

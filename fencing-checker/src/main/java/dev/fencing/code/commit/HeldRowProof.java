@@ -186,7 +186,7 @@ final class HeldRowProof implements Goal {
     /** Code without source, such as a generated mapper, may set any field of the entity. */
     @Override
     public void handedOver(SourceCalls.Invocation call) {
-        TypedBody body = call.frame().body();
+        TypedBody body = call.body();
         if (question == Question.OF_ENTITY && call.arguments().stream().anyMatch(this::isEntity)) {
             List<Member> targets = model.targets(body, call.call());
             boolean isSeen = !targets.isEmpty() && targets.stream().allMatch(Member::hasBody);
@@ -241,7 +241,7 @@ final class HeldRowProof implements Goal {
      */
     private State.Result loaded(Sent statement, List<Row> held, State.Result result) {
         SourceCalls.Invocation call = statement.call();
-        StaticType type = call.frame().body().type(call.call());
+        StaticType type = call.type();
         if (ManagedEntities.findsById(call.name()) && statement.texts().isEmpty()) {
             for (Row row : held) {
                 if (model.sql().jobTableOf(type.content().name()).equals(Optional.of(row.table()))
@@ -250,11 +250,11 @@ final class HeldRowProof implements Goal {
                 }
             }
         }
-        boolean mayLoad = statement.texts().stream()
-                        .noneMatch(each -> each.role().check().isPresent())
-                && (model.sql().jobTableOf(type.content().name()).isPresent()
-                        || statement.run().active().stream().anyMatch(model::claims)
-                        || call.frame().body().targets(call.call()).stream().anyMatch(model::claims));
+        boolean mayLoad =
+                statement.texts().stream().noneMatch(each -> each.role().check().isPresent())
+                        && (model.sql().jobTableOf(type.content().name()).isPresent()
+                                || statement.run().active().stream().anyMatch(model::claims)
+                                || call.targets().stream().anyMatch(model::claims));
         State state = result.state();
         for (ConnectionId each : mayLoad ? state.transactions().keySet() : Set.<ConnectionId>of()) {
             state = state.marked(new Mark.MayHoldOldEntity(each));

@@ -66,7 +66,7 @@ final class Identities {
             // A view, a stream or a copy has the same elements.
             return type.isContainer() && !ClaimTypes.isOptional(type.name()) && !ClaimTypes.isOptional(call.owner())
                     ? result.with(value.named(call.receiver().identity()))
-                    : element(call.frame(), call.call().span(), call.owner(), call.receiver(), result);
+                    : element(call.frame(), call.span(), call.owner(), call.receiver(), result);
         } else if (call.name().equals(BodySyntax.CONSTRUCTOR)
                 && call.arguments().stream().anyMatch(Tracked::epoch)) {
             return constructed(call, type.name(), result);
@@ -86,13 +86,9 @@ final class Identities {
         if (!ManagedEntities.findsById(call.name()) || call.arguments().isEmpty()) {
             return result;
         }
-        int place = run.place(call.frame(), call.call().span());
+        int place = run.place(call.frame(), call.span());
         Tracked id = call.arguments().get(Math.min(1, call.arguments().size() - 1));
-        run
-                .model
-                .keyFields()
-                .fields(call.frame().body().type(call.call()).content().name())
-                .stream()
+        run.model.keyFields().fields(call.type().content().name()).stream()
                 .filter(each -> Trees.hasAnnotation(each.field().annotations(), "Id"))
                 .forEach(field -> fill(place, field, id));
         return renewed(Identity.at(place), result);
@@ -114,15 +110,14 @@ final class Identities {
     /** A method that returns the type of its argument computes another value of it. */
     private static boolean converts(SourceCalls.Invocation call, StaticType type) {
         return !PlainCalls.computes(call.owner())
-                && (call.frame().body().targets(call.call()).isEmpty()
+                && (call.targets().isEmpty()
                         || call.call().arguments().stream()
-                                .noneMatch(each ->
-                                        call.frame().body().type(each).name().equals(type.name())));
+                                .noneMatch(each -> call.body().type(each).name().equals(type.name())));
     }
 
     private State.Result constructed(SourceCalls.Invocation call, String type, State.Result result) {
         Frame frame = call.frame();
-        int place = run.place(frame, call.call().span());
+        int place = run.place(frame, call.span());
         run.model.keyFields().filledBy(frame.body(), call.call(), type).forEach((position, field) -> {
             if (position < call.arguments().size()) {
                 fill(place, field, call.arguments().get(position));

@@ -15,16 +15,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs the callbacks that a library calls before it returns, and whose exceptions it lets out. */
 record InPlaceCallbacks(Interpreter run) {
 
     Optional<List<State.Result>> call(SourceCalls.Invocation call, State state) {
-        List<Closure> closures = call.arguments().stream()
-                .flatMap(each -> each.closure().stream())
-                .toList();
+        List<Closure> closures = call.closures().toList();
         if (closures.isEmpty() || !runsInPlace(call)) {
             return Optional.empty();
         }
@@ -79,10 +76,9 @@ record InPlaceCallbacks(Interpreter run) {
             for (State state : head) {
                 Tracked any = Tracked.from(given)
                         .asExact(rows.exact())
-                        .with(new Tracked.Handle(
-                                ConnectionId.NONE, rows.handle().context(), Set.of()));
+                        .with(rows.handle().onlyContext());
                 Span at = ofElements.isEmpty()
-                        ? call.call().span()
+                        ? call.span()
                         : ofElements.get(0).code().span();
                 State.Result one = run.typed(
                         frame, at, element, run.identities.element(frame, at, call.owner(), rows, state.giving(any)));
@@ -95,15 +91,13 @@ record InPlaceCallbacks(Interpreter run) {
                             : List.of(one.value());
                     for (State.Result each : run.closure(inner, closure, arguments, one.state())) {
                         next.add(each.state());
+                        Set<ClaimId> claims = each.value().claims();
                         returned.add(each.value()
                                 .with(
                                         any.claims().containsAll(one.value().claims())
-                                                ? each.value().claims()
-                                                : each.value().claims().stream()
-                                                        .filter(claim -> !one.value()
-                                                                .claims()
-                                                                .contains(claim))
-                                                        .collect(Collectors.toSet())));
+                                                ? claims
+                                                : ClaimId.without(
+                                                        claims, one.value().claims())));
                     }
                 }
             }
@@ -117,16 +111,11 @@ record InPlaceCallbacks(Interpreter run) {
                         .filter(any -> ClaimTypes.isOptional(call.owner())
                                 ? !maps
                                 : !Containers.returnsElement(call.name(), 1)))
-                .with(new Tracked.Handle(
-                        ConnectionId.NONE,
-                        maps
-                                ? returned.get(returned.size() - 1).handle().context()
-                                : rows.handle().context(),
-                        Set.of()));
+                .with((maps ? returned.get(returned.size() - 1) : rows).handle().onlyContext());
         for (State state : ends) {
             frame.exits()
                     .raise(state, PlainCalls.throwsOnlyItsOwn(call.owner()) ? Thrown.OF_LIBRARY : Thrown.ANY_UNCHECKED);
-            results.add(run.typed(frame, call.call().span(), frame.body().type(call.call()), state.giving(value)));
+            results.add(run.typed(frame, call.span(), call.type(), state.giving(value)));
         }
         return results;
     }
@@ -156,7 +145,7 @@ record InPlaceCallbacks(Interpreter run) {
         // The stages of a stream take turns, so the order is known only if one of them uses the database.
         return PlainCalls.endsStream(last.name())
                 && steps.stream()
-                        .anyMatch(step -> call.frame().body().targets(step).isEmpty()
+                        .anyMatch(step -> call.body().targets(step).isEmpty()
                                 && PlainCalls.beginsSequentialStream(
                                         step.name(), step.arguments().size()))
                 && steps.stream().noneMatch(step -> step.name().startsWith("parallel"))
@@ -164,8 +153,7 @@ record InPlaceCallbacks(Interpreter run) {
                                 .dropWhile(step -> !PlainCalls.beginsSequentialStream(
                                         step.name(), step.arguments().size()))
                                 .filter(step -> step.arguments().stream()
-                                        .anyMatch(each -> run.model.reachesDatabase(
-                                                call.frame().body(), each)))
+                                        .anyMatch(each -> run.model.reachesDatabase(call.body(), each)))
                                 .count()
                         < 2;
     }

@@ -120,14 +120,14 @@ final class Interpreter {
     }
 
     private Tracked input(Frame frame, Parameter parameter, int position) {
-        StaticType type = frame.body().types().type(frame.syntax().declaredBy(parameter));
+        StaticType type = frame.body().typeOf(parameter);
         int place = place(frame, parameter.span());
         if (model.callee(first).epochs().contains(position)) {
             return Tracked.INPUT
                     .with(Set.of(new ClaimId(place, type.isContainer())))
                     .asEpoch(true);
         }
-        if (model.types().of(type) == ClaimTypes.Count.NONE
+        if (!model.types().holdsClaims(type)
                 && !StatementApis.keepsConnection(type.name())
                 && !goal.trustsWiring()
                 && model.earlierValues().mayBePassed(first, position)) {
@@ -152,9 +152,7 @@ final class Interpreter {
                 .toList();
         if (epochs.size() == 1 && others.size() == 1) {
             int position = others.get(0);
-            String type = body.types()
-                    .type(body.syntax().declaredBy(first.method().parameters().get(position)))
-                    .name();
+            String type = body.typeOf(first.method().parameters().get(position)).name();
             if (EpochTypes.of(model.module()).isRow(type)) {
                 arguments.set(
                         position, arguments.get(position).with(epochs.get(0).claims()));
@@ -174,6 +172,10 @@ final class Interpreter {
 
     Span root(Frame frame, Expression code) {
         return frame.call().root().orElse(code.span());
+    }
+
+    String qualified(Frame frame, String type) {
+        return model.module().qualified(type, frame.member().in());
     }
 
     /** Returns why one more call of a method is not followed. A helper may be nested in its own callback. */

@@ -15,8 +15,8 @@ record LibraryCalls(Interpreter run) {
     List<State.Result> call(SourceCalls.Invocation call, State state) {
         return run.boundaries
                 .callback(call, state)
-                .or(() -> run.connections.call(call, state))
-                .or(() -> run.model.sql().isStatement(call.frame().body(), call.call())
+                .or(() -> run.connections.call(call, state).map(List::of))
+                .or(() -> run.model.sql().isStatement(call.body(), call.call())
                         ? Optional.of(run.database.direct(call, state))
                         : Optional.empty())
                 .or(() -> assertion(call, state))
@@ -87,9 +87,7 @@ record LibraryCalls(Interpreter run) {
         // What is looked up by one claim, as in a map, may be another one.
         boolean mayBeOther =
                 count == ClaimTypes.Count.ONE && !creates && receiver.claim().isEmpty() && exact;
-        return mayBeOther
-                ? run.fresh(frame, call.call().span(), false, result)
-                : run.typed(frame, call.call().span(), type, result);
+        return mayBeOther ? run.fresh(frame, call.span(), false, result) : run.typed(frame, call.span(), type, result);
     }
 
     /** Ends the path if a method throws for the value that it is given. */

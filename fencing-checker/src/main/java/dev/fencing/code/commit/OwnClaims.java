@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,8 +42,7 @@ final class OwnClaims {
                         .rowWrite()
                         .filter(StatementRole.RowWrite::grants)
                         .isPresent()
-                && Stream.concat(run.active().stream(), call.frame().body().targets(call.call()).stream())
-                        .anyMatch(model::claims)
+                && Stream.concat(run.active().stream(), call.targets().stream()).anyMatch(model::claims)
                 && model.claimMethods().isFirstClaim(run.first)
                 && run.active().stream().allMatch(model.claimMethods()::hasOneClaim);
     }
@@ -76,8 +74,7 @@ final class OwnClaims {
                     .with(LATEST, Tracked.UNKNOWN.with(Set.of(claim)));
         }
         SourceCalls.Invocation call = statement.call();
-        boolean isBatch = !write.isOneRow()
-                || run.model.types().of(call.frame().body().type(call.call())) == ClaimTypes.Count.MANY;
+        boolean isBatch = !write.isOneRow() || run.model.types().of(call.type()) == ClaimTypes.Count.MANY;
         Tracked rows = role.returnsRows() ? before.value().with(Set.of(isBatch ? batch : claim)) : before.value();
         return Stream.concat(
                         answer.apply(found, true).stream()
@@ -98,7 +95,7 @@ final class OwnClaims {
                 ? state
                 : state.replacing(
                                 value -> !Collections.disjoint(value.claims(), made),
-                                value -> value.with(without(value.claims())))
+                                value -> value.with(ClaimId.without(value.claims(), made)))
                         .updateAll(each -> each.forget(made));
     }
 
@@ -109,10 +106,6 @@ final class OwnClaims {
         }
         ClaimId batch = lockOf(from.iterator().next());
         return state.updateAll(each -> each.held().contains(batch) ? each.check(Set.of(claim)) : each);
-    }
-
-    private Set<ClaimId> without(Set<ClaimId> claims) {
-        return claims.stream().filter(each -> !made.contains(each)).collect(Collectors.toSet());
     }
 
     /** A write that belongs to a batch as a whole stays unchecked, because it may concern jobs that were not won. */

@@ -15,6 +15,6 @@ record Sent(Interpreter run, SourceCalls.Invocation call, ConnectionId connectio
 
     /** Numbers the lock that the statement takes. */
     ClaimId lock() {
-        return new ClaimId(run.place(call.frame(), call.call().span(), Sent.class), false);
+        return new ClaimId(run.place(call.frame(), call.span(), Sent.class), false);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.PlainCalls;
@@ -10,6 +11,7 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
@@ -37,6 +39,32 @@ record SourceCalls(Interpreter run) {
 
         String name() {
             return call.name();
+        }
+
+        TypedBody body() {
+            return frame.body();
+        }
+
+        Span span() {
+            return call.span();
+        }
+
+        StaticType type() {
+            return body().type(call);
+        }
+
+        List<Member> targets() {
+            return body().targets(call);
+        }
+
+        Stream<Closure> closures() {
+            return arguments.stream().flatMap(each -> each.closure().stream());
+        }
+
+        /** Returns the positions of the arguments that have both a value and an expression. */
+        IntStream positions() {
+            return IntStream.range(
+                    0, Math.min(arguments.size(), call.arguments().size()));
         }
 
         Invocation in(Frame other, Tracked object) {
@@ -149,7 +177,7 @@ record SourceCalls(Interpreter run) {
             return false;
         }
         List<String> types = run.model.module().withSupertypes(call.owner());
-        List<Member> inherited = call.frame().body().targets(call.call()).stream()
+        List<Member> inherited = call.targets().stream()
                 .filter(each -> types.contains(each.className()))
                 .toList();
         return inherited.isEmpty()
@@ -166,7 +194,7 @@ record SourceCalls(Interpreter run) {
                     || (!state.transactions().isEmpty() && run.model.has(callee, Effect.DATABASE))) {
                 List<Tracked> given =
                         Collections.nCopies(callee.method().parameters().size(), Tracked.from(invocation.operands()));
-                state = run.detached(frame, invocation.call().span(), state, false, (inner, start) -> {
+                state = run.detached(frame, invocation.span(), state, false, (inner, start) -> {
                     Invocation later = new Invocation(inner, invocation.call(), Tracked.UNKNOWN, given, Set.of());
                     return body(later, callee, start);
                 });
@@ -185,7 +213,7 @@ record SourceCalls(Interpreter run) {
         return run.boundaries.enter(
                 frame,
                 target,
-                invocation.call().span(),
+                invocation.span(),
                 proxied,
                 invocation.receiver(),
                 state,
@@ -198,33 +226,24 @@ record SourceCalls(Interpreter run) {
         TransactionModel model = run.model;
         List<Statement> code =
                 target.method().body().map(Statement.Block::statements).orElse(List.of());
-        boolean isTested = IntStream.range(
-                        0,
-                        Math.min(
-                                invocation.arguments().size(),
-                                invocation.call().arguments().size()))
+        boolean isTested = invocation
+                .positions()
                 .anyMatch(i -> invocation.arguments().get(i).constant().mayTellResult()
                         && !(invocation.call().arguments().get(i) instanceof Expression.Value));
         boolean givesClaim = !model.claims(target)
                 && !invocation.name().equals(BodySyntax.CONSTRUCTOR)
                 && !isGetter(invocation, target)
-                && (model.types().of(invocation.frame().body().type(invocation.call())) != ClaimTypes.Count.NONE
+                && (model.types().holdsClaims(invocation.type())
                         || (!target.method().isVoid() && model.claimMethods().areReachedFrom(target)));
-        boolean isInUse = !state.transactions().isEmpty()
-                || !invocation.sites().isEmpty()
+        boolean hasSites = !invocation.sites().isEmpty()
                 || !invocation.frame().call().sites().isEmpty();
+        boolean isInUse = !state.transactions().isEmpty() || hasSites;
         return run.goal.isReachedFrom(target)
                 || givesClaim
                 || (run.goal.followsDatabase()
                         && ((isInUse && model.has(target, Effect.DATABASE))
                                 || (isInUse && isTested)
-                                || ((!invocation.sites().isEmpty()
-                                                || !invocation
-                                                        .frame()
-                                                        .call()
-                                                        .sites()
-                                                        .isEmpty())
-                                        && run.goal.needsStores())
+                                || (hasSites && run.goal.needsStores())
                                 || (!code.isEmpty() && code.get(code.size() - 1) instanceof Statement.Throw)
                                 || StatementApis.keepsConnection(
                                         model.callee(target).result())
@@ -304,7 +323,7 @@ record SourceCalls(Interpreter run) {
     private List<State.Result> claimed(Invocation invocation, Member target, List<State.Result> results) {
         Callee callee = run.model.callee(target);
         Frame frame = invocation.frame();
-        StaticType type = frame.body().type(invocation.call());
+        StaticType type = invocation.type();
         ClaimTypes.Count count = run.model.types().of(type);
         if (!run.model.claims(target) || callee.isVoid()) {
             return results;
@@ -313,7 +332,7 @@ record SourceCalls(Interpreter run) {
         return results.stream()
                 .map(each -> run.fresh(
                         frame,
-                        invocation.call().span(),
+                        invocation.span(),
                         many,
                         each.with(Tracked.INPUT
                                 .asEpoch(count == ClaimTypes.Count.NONE)

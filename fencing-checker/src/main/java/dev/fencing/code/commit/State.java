@@ -12,7 +12,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * The values and open transactions on some paths. Paths are joined only if their transactions agree, so a value that
@@ -140,15 +139,7 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
                 connection, (key, old) -> connection.equals(ConnectionId.UNKNOWN) ? null : transaction.orElse(null));
         Mark ofTransaction = new Mark.MayHoldOldEntity(connection);
         boolean endsMark = transaction.isEmpty() && marks.contains(ofTransaction);
-        return new State(
-                values,
-                all,
-                endsMark
-                        ? marks.stream()
-                                .filter(each -> !each.equals(ofTransaction))
-                                .collect(Collectors.toSet())
-                        : marks,
-                position);
+        return new State(values, all, endsMark ? ClaimId.without(marks, Set.of(ofTransaction)) : marks, position);
     }
 
     State update(ConnectionId connection, UnaryOperator<Transaction> change) {

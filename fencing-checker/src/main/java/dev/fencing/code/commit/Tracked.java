@@ -46,6 +46,10 @@ record Tracked(
                     context.join(other.context),
                     ClaimId.union(prepared, other.prepared));
         }
+
+        Handle onlyContext() {
+            return new Handle(ConnectionId.NONE, context, Set.of());
+        }
     }
 
     static Tracked of(Constant constant) {

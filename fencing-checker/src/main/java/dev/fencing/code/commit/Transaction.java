@@ -23,8 +23,7 @@ record Transaction(boolean manual, Set<ClaimId> held, Set<Pending> writes, boole
     record Pending(Site site, Set<ClaimId> unchecked, boolean needsLock) {
 
         private Pending checked(Set<ClaimId> held) {
-            Set<ClaimId> rest =
-                    unchecked.stream().filter(each -> !held.contains(each)).collect(Collectors.toSet());
+            Set<ClaimId> rest = ClaimId.without(unchecked, held);
             return new Pending(site, rest, needsLock || rest.size() < unchecked.size());
         }
     }
@@ -71,12 +70,12 @@ record Transaction(boolean manual, Set<ClaimId> held, Set<Pending> writes, boole
     }
 
     Transaction forget(Set<ClaimId> claims) {
-        return with(held.stream().filter(each -> !claims.contains(each)).collect(Collectors.toSet()), writes.stream());
+        return with(ClaimId.without(held, claims), writes.stream());
     }
 
     Transaction retire(ClaimId claim) {
         return with(
-                held.stream().filter(each -> !each.equals(claim)).collect(Collectors.toSet()),
+                ClaimId.without(held, Set.of(claim)),
                 writes.stream()
                         .map(each ->
                                 new Pending(each.site(), ClaimId.retire(each.unchecked(), claim), each.needsLock())));

@@ -155,18 +155,16 @@ final class WriteProof implements Goal {
         return value.claims().size() == 1
                 && call.arguments().size() == call.call().arguments().size()
                 && (value.exact()
-                        || call.frame()
-                                .body()
+                        || call.body()
                                 .type(call.call().arguments().get(position))
                                 .isContainer())
                 && value.closure().isEmpty()
-                && model.targets(call.frame().body(), call.call()).stream().allMatch(target -> {
+                && model.targets(call.body(), call.call()).stream().allMatch(target -> {
                     List<Parameter> parameters = target.method().parameters();
                     TypedBody body = model.graph().body(target);
                     return parameters.size() == call.arguments().size()
                             && model.callee(target).epochs().isEmpty()
-                            && model.types().of(body.types().type(body.syntax().declaredBy(parameters.get(position))))
-                                    != ClaimTypes.Count.NONE;
+                            && model.types().holdsClaims(body.typeOf(parameters.get(position)));
                 });
     }
 
