@@ -71,7 +71,7 @@ record CheckResults(TransactionModel model) {
             return isCount(type) ? count : Constant.UNKNOWN;
         } else if (EmptyRows.holdsRows(type)) {
             return Constant.rows(found);
-        } else if (!role.isQuery() && isCount(type) && !model.sql().isDeclaredAsQuery(method)) {
+        } else if (!role.isQuery() && isCount(type) && !model.sql.isDeclaredAsQuery(method)) {
             // The number may be the update count or the returned column.
             return Constant.UNKNOWN;
         } else if (isCount(type) && !type.contains(".") && Character.isLowerCase(type.charAt(0))) {
@@ -80,7 +80,7 @@ record CheckResults(TransactionModel model) {
         } else if (Containers.isValue(type)) {
             // The column of a row that was found may be NULL too.
             return found ? Constant.UNKNOWN : Constant.NULL;
-        } else if (model.graph().isApplication(type)) {
+        } else if (model.graph.isApplication(type)) {
             return found ? Constant.NOT_NULL : Constant.NULL;
         }
         return Constant.UNKNOWN;

@@ -132,10 +132,10 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     /** {@code counts} selects the calls that may be those of a template. */
     private boolean hasBoundary(Member member, Predicate<Expression.Call> counts) {
-        TypedBody body = model.graph().body(member);
+        TypedBody body = model.graph.body(member);
         return model.advice(member).transaction().isPresent()
                 || body.syntax().calls().stream()
-                        .anyMatch(call -> model.sql().controls(body, call)
+                        .anyMatch(call -> model.sql.controls(body, call)
                                 || (counts.test(call) && model.wiring().isTemplateCall(body, call)));
     }
 
@@ -160,7 +160,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (!proof.isComplete) {
             return Gap.TOO_LONG;
         }
-        Gap limit = proof.abandoned.get(proof.siteOf(model.graph().body(member), code));
+        Gap limit = proof.abandoned.get(proof.siteOf(model.graph.body(member), code));
         if (limit != null) {
             return limit;
         }
@@ -211,7 +211,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                             .map(Links.Link::callee)
                             .toList();
             Worklist.closure(below, model::callees).stream()
-                    .filter(model.effects()::checksInOwnWrite)
+                    .filter(model.effects::checksInOwnWrite)
                     .forEach(writer -> model.statementsIn(writer).stream()
                             .flatMap(role -> role.checkedTable().stream())
                             .distinct()
@@ -225,7 +225,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         // Most programs have no such write, and need not resolve the calls of every method to learn that.
         if (hasCheckInWrite == null) {
             hasCheckInWrite =
-                    Stream.concat(model.graph().members(), compiled.get()).anyMatch(model.effects()::checksInOwnWrite);
+                    Stream.concat(model.graph.members(), compiled.get()).anyMatch(model.effects::checksInOwnWrite);
         }
         return hasCheckInWrite
                 && model.has(member, Effect.CHECKS_IN_WRITE)
@@ -235,7 +235,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     /** Returns the writes below an expression that may commit unchecked, or that the interpreter has not met. */
     private List<Site> unproved(Member member, Expression code, FencedTable table) {
         WriteProof proof = proof(member);
-        Span root = proof.siteOf(model.graph().body(member), code);
+        Span root = proof.siteOf(model.graph.body(member), code);
         List<Site> expected = new ArrayList<>(
                 proof.sites(root, member, write -> write.at().span().equals(code.span())));
         Worklist<Member> pending = Worklist.of(model.calleesAt(member, code).toList());

@@ -172,7 +172,7 @@ final class ClaimKeys {
         Set<Identity.Step> known = epoch.identity().stream()
                 .flatMap(each -> each.path().stream())
                 .filter(step -> holdsClaim(step.owner()))
-                .flatMap(step -> run.model.keyFields().of(step.owner(), column.name()).stream())
+                .flatMap(step -> run.model.keyFields.of(step.owner(), column.name()).stream())
                 .collect(Collectors.toSet());
         return !epoch.identity().equals(Optional.of(key))
                 && (known.isEmpty() || key.path().stream().anyMatch(known::contains));
@@ -188,7 +188,7 @@ final class ClaimKeys {
     }
 
     private boolean holdsClaim(String type) {
-        return run.model.types().of(StaticType.of(type)) == ClaimTypes.Count.ONE;
+        return run.model.types.of(StaticType.of(type)) == ClaimTypes.Count.ONE;
     }
 
     private Set<Identity> argumentsOf(Set<ClaimId> claims) {

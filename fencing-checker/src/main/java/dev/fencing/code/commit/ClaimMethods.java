@@ -30,7 +30,7 @@ final class ClaimMethods {
 
     ClaimMethods(TransactionModel model) {
         this.model = model;
-        this.graph = model.graph();
+        this.graph = model.graph;
         this.methods = graph.members()
                 .filter(each ->
                         ClaimCallers.of(graph.module()).has(each.method().name()) && model.claims(each))
@@ -54,12 +54,11 @@ final class ClaimMethods {
         Callee callee = model.callee(member);
         TypedBody body = graph.body(member);
         boolean isGivenClaim = (!callee.epochs().isEmpty() && !model.claims(member))
-                || model.types().holdsClaims(StaticType.of(member.className()))
-                || member.method().parameters().stream()
-                        .anyMatch(each -> model.types().holdsClaims(body.typeOf(each)))
+                || model.types.holdsClaims(StaticType.of(member.className()))
+                || member.method().parameters().stream().anyMatch(each -> model.types.holdsClaims(body.typeOf(each)))
                 || body.syntax().expressions().stream()
-                        .anyMatch(each -> body.types().ownField(each).isPresent()
-                                && model.types().holdsClaims(body.type(each)));
+                        .anyMatch(each ->
+                                body.types().ownField(each).isPresent() && model.types.holdsClaims(body.type(each)));
         return !isGivenClaim
                 && model.links().from(member).stream()
                                 .filter(link -> claiming.contains(link.callee()))
@@ -79,8 +78,7 @@ final class ClaimMethods {
                     .toList();
             List<StatementRole.RowWrite> writes = roles.stream()
                     .flatMap(each -> each.rowWrite().stream())
-                    .filter(each ->
-                            model.sql().tableOf(each.table()).equals(model.sql().tableOf(table)))
+                    .filter(each -> model.sql.tableOf(each.table()).equals(model.sql.tableOf(table)))
                     .toList();
             return !writes.isEmpty()
                     && claiming.stream().noneMatch(this::mayReuseTicket)

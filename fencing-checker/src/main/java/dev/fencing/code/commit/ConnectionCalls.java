@@ -36,7 +36,7 @@ record ConnectionCalls(Interpreter run) {
             run.failures.ofLibrary(call, state, state);
             ConnectionId opened = ConnectionId.ofSession(run.place(frame, call.span()));
             return Optional.of(forget(state, opened, frame).giving(Tracked.on(opened)));
-        } else if (run.model.sql().controls(frame.body(), call.call())
+        } else if (run.model.sql.controls(frame.body(), call.call())
                 || (call.name().equals("close") && StatementApis.keepsConnection(owner))) {
             State after = control(call, run.escape(frame, call.arguments(), state));
             run.failures.ofLibrary(call, after, after);

@@ -54,7 +54,7 @@ record DatabaseCalls(Interpreter run) {
         ConnectionId connection =
                 connection(call, run.model.wiring().joinsThread(frame.member(), call.call(), run.goal.trustsWiring()));
         List<ExecutedSql.Sql> sql =
-                run.model.sql().of(frame.body(), call.call(), frame.call().callers());
+                run.model.sql.of(frame.body(), call.call(), frame.call().callers());
         Optional<Closure> callback = call.closures().findFirst();
         boolean passesConnection = callback.isPresent()
                 && call.arguments().get(0).closure().isPresent()
@@ -88,9 +88,8 @@ record DatabaseCalls(Interpreter run) {
                     boolean hasRun = !StatementApis.executesPrepared(call.name());
                     SourceCalls.Invocation whole =
                             new SourceCalls.Invocation(frame, call.call(), call.receiver(), operands, call.sites());
-                    List<ExecutedSql.Sql> prepared = run.model
-                            .sql()
-                            .preparedIn(frame.body(), callback.get().code());
+                    List<ExecutedSql.Sql> prepared = run.model.sql.preparedIn(
+                            frame.body(), callback.get().code());
                     return hasRun
                             ? Stream.of(each)
                             : execute(
@@ -107,18 +106,18 @@ record DatabaseCalls(Interpreter run) {
     /** Runs the statement of a mapper's or repository's method. */
     List<State.Result> declared(SourceCalls.Invocation invocation, Member method, State entry) {
         Frame frame = invocation.frame();
-        Set<Site> own = run.goal.sitesAt(
-                run.root(frame, invocation.call()), run.model.graph().body(method), Optional.empty());
+        Set<Site> own =
+                run.goal.sitesAt(run.root(frame, invocation.call()), run.model.graph.body(method), Optional.empty());
         SourceCalls.Invocation call = new SourceCalls.Invocation(
                 frame,
                 invocation.call(),
                 invocation.receiver(),
                 invocation.arguments(),
                 ClaimId.union(own, invocation.sites()));
-        boolean joins = run.model.sql().joinsThread(method)
+        boolean joins = run.model.sql.joinsThread(method)
                 && run.model.wiring().joinsThread(frame.member(), call.call(), run.goal.trustsWiring());
         ConnectionId connection = connection(call, joins);
-        List<ExecutedSql.Sql> sql = run.model.sql().of(method);
+        List<ExecutedSql.Sql> sql = run.model.sql.of(method);
         State state = run.escape(frame, call.arguments(), entry);
         run.model
                 .thrownBy(method)

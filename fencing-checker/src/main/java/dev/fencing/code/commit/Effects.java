@@ -43,8 +43,8 @@ final class Effects {
 
     private Set<Effect> ofCalls(Member member) {
         Set<Effect> found = EnumSet.noneOf(Effect.class);
-        TypedBody body = model.graph().body(member);
-        if (model.sql().isDeclaration(member)) {
+        TypedBody body = model.graph.body(member);
+        if (model.sql.isDeclaration(member)) {
             found.add(Effect.DATABASE);
         }
         for (Expression.Call call : body.syntax().calls()) {
@@ -64,7 +64,7 @@ final class Effects {
 
     private Set<Effect> ofStatements(Member member) {
         Set<Effect> found = EnumSet.noneOf(Effect.class);
-        List<StatementRole> statements = model.sql().mayNameClaimTable(member) ? model.statementsIn(member) : List.of();
+        List<StatementRole> statements = model.sql.mayNameClaimTable(member) ? model.statementsIn(member) : List.of();
         for (StatementRole role : statements) {
             if (role.check().isPresent() || role.flaw().isPresent()) {
                 found.add(Effect.CHECKS);
@@ -82,14 +82,14 @@ final class Effects {
         Callee callee = model.callee(member);
         boolean takesClaim = !callee.epochs().isEmpty()
                 || callee.parameterTypes().stream()
-                        .anyMatch(type -> !type.startsWith("dev.fencing.")
-                                && model.types().holdsClaims(StaticType.of(type)));
+                        .anyMatch(type ->
+                                !type.startsWith("dev.fencing.") && model.types.holdsClaims(StaticType.of(type)));
         return takesClaim
                 && !member.isConstructor()
                 && (member.hasBody()
                         ? member.isCompiled()
-                        : model.graph().subtypes(member.className()).findAny().isEmpty()
-                                && !model.sql().isRepository(member.className()));
+                        : model.graph.subtypes(member.className()).findAny().isEmpty()
+                                && !model.sql.isRepository(member.className()));
     }
 
     private final class Summary {

@@ -89,7 +89,7 @@ record ExpressionInterpreter(Interpreter run) {
                     .named(Optional.of(Identity.fixed(frame.member().in().file().written(code.span()))))));
         } else if (code instanceof Expression.Name || code instanceof Expression.Select) {
             return name(frame, code, state).stream()
-                    .map(each -> run.model.buffers().isRead(frame.body(), code)
+                    .map(each -> run.model.buffers.isRead(frame.body(), code)
                             ? each.with(each.value().ofEarlierJob())
                             : each)
                     .toList();
@@ -220,7 +220,7 @@ record ExpressionInterpreter(Interpreter run) {
         if (pattern instanceof Expression.TypePattern outer
                 && outer.components().contains(part)) {
             String type = run.qualified(frame, outer.type().name());
-            field = run.model.keyFields().fields(type).stream()
+            field = run.model.keyFields.fields(type).stream()
                     .skip(outer.components().indexOf(part))
                     .findFirst();
         }
@@ -246,14 +246,13 @@ record ExpressionInterpreter(Interpreter run) {
                     .map(owner -> part(
                             frame,
                             name,
-                            types.named(select.target()).isPresent()
-                                            && !run.model.types().holdsClaims(types.type(name))
+                            types.named(select.target()).isPresent() && !run.model.types.holdsClaims(types.type(name))
                                     ? owner.with(Tracked.INPUT.named(Optional.of(Identity.SETTINGS)))
                                     : owner))
                     .toList();
         }
         StaticType type = types.type(name);
-        boolean holdsClaim = run.model.types().holdsClaims(type);
+        boolean holdsClaim = run.model.types.holdsClaims(type);
         Tracked self = frame.call().self();
         if (field.isPresent() && StatementApis.keepsConnection(type.name())) {
             // Other threads may commit on it, which only the proof of a lock has always ruled out.
@@ -284,7 +283,7 @@ record ExpressionInterpreter(Interpreter run) {
         Tracked value = Tracked.from(List.of(whole))
                 .asExact(whole.exact())
                 .named(run.identities.part(frame, access, whole))
-                .asEpoch(whole.exact() && run.model.types().readsEpoch(frame.body(), access))
+                .asEpoch(whole.exact() && run.model.types.readsEpoch(frame.body(), access))
                 .with(whole.handle().onlyContext());
         return run.typed(frame, access.span(), frame.body().type(access), owner.with(value));
     }

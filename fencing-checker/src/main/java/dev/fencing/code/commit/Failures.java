@@ -25,7 +25,7 @@ record Failures(Interpreter run) {
     void ofLibrary(SourceCalls.Invocation call, State state, State failed) {
         Frame frame = call.frame();
         String owner = call.owner();
-        boolean isStatement = run.model.sql().isStatement(frame.body(), call.call());
+        boolean isStatement = run.model.sql.isStatement(frame.body(), call.call());
         boolean isKnown = isStatement
                 || PlainCalls.throwsOnlyItsOwn(owner)
                 || (call.name().equals(BodySyntax.CONSTRUCTOR)
@@ -98,7 +98,7 @@ record Failures(Interpreter run) {
                         || (!isKnown
                                 && (declared.isEmpty()
                                         || module.type(type).isEmpty()
-                                        || run.model.graph().isApplication(owner))))
+                                        || run.model.graph.isApplication(owner))))
                 .map(Thrown::anyOf)
                 .toList();
     }

@@ -165,7 +165,7 @@ final class HeldRowProof implements Goal {
         List<Expression> written = Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
                 .toList();
         List<Tracked> jobs = IntStream.range(0, Math.min(written.size(), operands.size()))
-                .filter(i -> model.sql().mayLeadToJob(body.type(written.get(i))))
+                .filter(i -> model.sql.mayLeadToJob(body.type(written.get(i))))
                 .mapToObj(operands::get)
                 .toList();
         isBroken |= jobs.isEmpty();
@@ -227,7 +227,7 @@ final class HeldRowProof implements Goal {
         return hold(
                 statement,
                 new Row(
-                        model.sql().tableOf(check.table()),
+                        model.sql.tableOf(check.table()),
                         key.stream().map(this::stable).toList(),
                         Optional.empty(),
                         check.needsHeldJob()),
@@ -244,7 +244,7 @@ final class HeldRowProof implements Goal {
         StaticType type = call.type();
         if (ManagedEntities.findsById(call.name()) && statement.texts().isEmpty()) {
             for (Row row : held) {
-                if (model.sql().jobTableOf(type.content().name()).equals(Optional.of(row.table()))
+                if (model.sql.jobTableOf(type.content().name()).equals(Optional.of(row.table()))
                         && call.arguments().stream().anyMatch(each -> isKey(row, List.of(each)))) {
                     return hold(statement, row, call.arguments(), true, result);
                 }
@@ -252,7 +252,7 @@ final class HeldRowProof implements Goal {
         }
         boolean mayLoad =
                 statement.texts().stream().noneMatch(each -> each.role().check().isPresent())
-                        && (model.sql().jobTableOf(type.content().name()).isPresent()
+                        && (model.sql.jobTableOf(type.content().name()).isPresent()
                                 || statement.run().active().stream().anyMatch(model::claims)
                                 || call.targets().stream().anyMatch(model::claims));
         State state = result.state();
@@ -292,7 +292,7 @@ final class HeldRowProof implements Goal {
     private boolean selects(Sent statement, ExecutedSql.Sql text, Row row, State state) {
         return text.role()
                 .rowWrite()
-                .filter(write -> model.sql().tableOf(write.table()).equals(row.table())
+                .filter(write -> model.sql.tableOf(write.table()).equals(row.table())
                         && isKey(row, statement.values(text, write.key(), state)))
                 .isPresent();
     }

@@ -101,8 +101,8 @@ public final class HeldRows {
                     && proof.holds()) {
                 all.add(proof);
             } else if (links.to(next).isEmpty()
-                    || EntryPoints.of(model.graph()).mayHaveUnseenCaller(next)
-                    || (next.hasBody() && EntryPoints.of(model.graph()).of(next).isPresent())) {
+                    || EntryPoints.of(model.graph).mayHaveUnseenCaller(next)
+                    || (next.hasBody() && EntryPoints.of(model.graph).of(next).isPresent())) {
                 return List.of();
             } else {
                 links.to(next).stream().map(Links.Link::caller).forEach(pending::add);
@@ -113,7 +113,7 @@ public final class HeldRows {
 
     /** By default, Boot keeps one persistence context for a whole web request, on its thread. */
     private boolean keepsContextOfRequest(Member entry, Member member) {
-        if (!EntryPoints.of(model.graph()).of(entry).equals(Optional.of(Start.REQUEST))) {
+        if (!EntryPoints.of(model.graph).of(entry).equals(Optional.of(Start.REQUEST))) {
             return false;
         }
         Set<Member> onThread = Worklist.closure(

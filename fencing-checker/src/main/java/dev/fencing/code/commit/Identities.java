@@ -88,7 +88,7 @@ final class Identities {
         }
         int place = run.place(call.frame(), call.span());
         Tracked id = call.arguments().get(Math.min(1, call.arguments().size() - 1));
-        run.model.keyFields().fields(call.type().content().name()).stream()
+        run.model.keyFields.fields(call.type().content().name()).stream()
                 .filter(each -> Trees.hasAnnotation(each.field().annotations(), "Id"))
                 .forEach(field -> fill(place, field, id));
         return renewed(Identity.at(place), result);
@@ -118,7 +118,7 @@ final class Identities {
     private State.Result constructed(SourceCalls.Invocation call, String type, State.Result result) {
         Frame frame = call.frame();
         int place = run.place(frame, call.span());
-        run.model.keyFields().filledBy(frame.body(), call.call(), type).forEach((position, field) -> {
+        run.model.keyFields.filledBy(frame.body(), call.call(), type).forEach((position, field) -> {
             if (position < call.arguments().size()) {
                 fill(place, field, call.arguments().get(position));
             }

@@ -82,7 +82,7 @@ final class Interpreter {
     }
 
     private void run(Passage proxied) {
-        TypedBody body = model.graph().body(first);
+        TypedBody body = model.graph.body(first);
         Frame frame = new Frame(
                 new Frame.Call(body, 0, Tracked.INPUT, Optional.empty(), Set.of(), List.of()),
                 0,
@@ -90,7 +90,7 @@ final class Interpreter {
                 List.of(),
                 new Exits());
         Span whole = first.method().span();
-        boolean isClaim = model.types().of(StaticType.of(first.className())) == ClaimTypes.Count.ONE;
+        boolean isClaim = model.types.of(StaticType.of(first.className())) == ClaimTypes.Count.ONE;
         Tracked self = isClaim
                 ? keys.parameter(
                         TypedBody.RECEIVER, place(frame, whole), Tracked.INPUT.with(Set.of(new ClaimId(0, false))))
@@ -127,10 +127,10 @@ final class Interpreter {
                     .with(Set.of(new ClaimId(place, type.isContainer())))
                     .asEpoch(true);
         }
-        if (!model.types().holdsClaims(type)
+        if (!model.types.holdsClaims(type)
                 && !StatementApis.keepsConnection(type.name())
                 && !goal.trustsWiring()
-                && model.earlierValues().mayBePassed(first, position)) {
+                && model.earlierValues.mayBePassed(first, position)) {
             return Tracked.INPUT.ofEarlierJob();
         }
         return StatementApis.keepsConnection(type.name())
@@ -194,18 +194,17 @@ final class Interpreter {
         Member member = call.body().member();
         Frame frame = new Frame(call, call.id(), caller.scope(), model.checkedIn(member), new Exits());
         active.add(member);
-        List<State.Result> results = model.longCalls()
-                .run(
-                        goal,
-                        call,
+        List<State.Result> results = model.longCalls.run(
+                goal,
+                call,
+                arguments,
+                state,
+                () -> body(
+                        frame,
+                        member.method().parameters(),
+                        member.method().body().orElseThrow(),
                         arguments,
-                        state,
-                        () -> body(
-                                frame,
-                                member.method().parameters(),
-                                member.method().body().orElseThrow(),
-                                arguments,
-                                state));
+                        state));
         active.remove(active.size() - 1);
         frame.exits()
                 .all()
@@ -342,7 +341,7 @@ final class Interpreter {
 
     /** Gives a value a claim of its own if its type holds one, and it is not that of the values that it comes from. */
     State.Result typed(Frame frame, Span at, StaticType type, State.Result result) {
-        ClaimTypes.Count count = model.types().of(type);
+        ClaimTypes.Count count = model.types.of(type);
         Tracked value = result.value();
         boolean isNew = switch (count) {
             case NONE -> false;
@@ -376,7 +375,7 @@ final class Interpreter {
                 slot -> variables.contains(slot)
                         || (slot.name().isEmpty()
                                 && code.contains(slot.at())
-                                && !model.sql().isBound(frame.member(), slot.at())));
+                                && !model.sql.isBound(frame.member(), slot.at())));
     }
 
     /** Repeats some code any number of times, and returns the states before each further round. */

@@ -16,7 +16,7 @@ record LibraryCalls(Interpreter run) {
         return run.boundaries
                 .callback(call, state)
                 .or(() -> run.connections.call(call, state).map(List::of))
-                .or(() -> run.model.sql().isStatement(call.body(), call.call())
+                .or(() -> run.model.sql.isStatement(call.body(), call.call())
                         ? Optional.of(run.database.direct(call, state))
                         : Optional.empty())
                 .or(() -> assertion(call, state))
@@ -71,7 +71,7 @@ record LibraryCalls(Interpreter run) {
             boolean unwraps = receiver.epoch() && Containers.isContainer(call.owner());
             return part.with(part.value().with(handle).asEpoch(part.value().epoch() || unwraps));
         }
-        ClaimTypes.Count count = run.model.types().of(type);
+        ClaimTypes.Count count = run.model.types.of(type);
         List<Tracked> given = call.arguments().stream()
                 .filter(each -> each.closure().isEmpty())
                 .toList();

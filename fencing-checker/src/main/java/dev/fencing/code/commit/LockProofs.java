@@ -64,7 +64,7 @@ public final class LockProofs implements Locks {
 
     @Override
     public Optional<BoundValue.Selected> returnedBy(Member caller, Expression.Call call, Optional<String> component) {
-        TypedBody body = model.graph().body(caller);
+        TypedBody body = model.graph.body(caller);
         List<Member> targets = body.syntax().calls().stream()
                 .filter(each -> each.span().equals(call.span()))
                 .flatMap(each -> model.targets(body, each).stream())
@@ -79,7 +79,7 @@ public final class LockProofs implements Locks {
             return traced(callee, values -> values.result(component));
         }
         // A locking query returns an entity as it was first loaded.
-        return model.sql()
+        return model.sql
                 .query(callee)
                 .filter(any -> !model.isEntity(body.type(call).content().name()))
                 .map(query -> query.resultColumn(
@@ -97,14 +97,14 @@ public final class LockProofs implements Locks {
 
     /** Each caller has to be evaluated, so the search ends at the first one that passes no locked column. */
     private Optional<BoundValue> fromAllCallers(Member member, int position) {
-        if (member.hasBody() && EntryPoints.of(model.graph()).of(member).isPresent()) {
+        if (member.hasBody() && EntryPoints.of(model.graph).of(member).isPresent()) {
             return Optional.empty();
         }
         List<BoundValue> all = new ArrayList<>();
         for (Links.Link link : model.links().to(member)) {
             Optional<BoundValue> passed = link.call().arguments().size()
                                     == member.method().parameters().size()
-                            && !model.graph().body(link.caller()).syntax().isReference(link.call())
+                            && !model.graph.body(link.caller()).syntax().isReference(link.call())
                     ? traced(link.caller(), values -> argument(values, link.call(), position))
                     : Optional.empty();
             if (passed.isEmpty()) {
@@ -129,7 +129,7 @@ public final class LockProofs implements Locks {
 
     @Override
     public Optional<BoundValue> boundIn(Member method, String name, int ordinal) {
-        return model.sql()
+        return model.sql
                 .parameter(method, name, ordinal)
                 .flatMap(position -> passedTo(method, position)
                         .map(value -> LockedValues.asParameter(
@@ -141,7 +141,7 @@ public final class LockProofs implements Locks {
             return Optional.empty();
         }
         try {
-            return model.sql().values(member).flatMap(trace);
+            return model.sql.values(member).flatMap(trace);
         } finally {
             active.remove(member);
         }
@@ -170,7 +170,7 @@ public final class LockProofs implements Locks {
                 continue;
             }
             boolean isEntry =
-                    links.isEmpty() || EntryPoints.of(model.graph()).of(next).isPresent();
+                    links.isEmpty() || EntryPoints.of(model.graph).of(next).isPresent();
             boolean holdsBehindProxy = model.advice(next).transaction().isPresent()
                     && holds.test(isEntry ? model.proxies().ofEntry(next) : Passage.ALWAYS);
             if (!holdsBehindProxy && (isEntry || (mayBegin && !next.equals(member)))) {

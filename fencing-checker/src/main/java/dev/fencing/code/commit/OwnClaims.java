@@ -74,7 +74,7 @@ final class OwnClaims {
                     .with(LATEST, Tracked.UNKNOWN.with(Set.of(claim)));
         }
         SourceCalls.Invocation call = statement.call();
-        boolean isBatch = !write.isOneRow() || run.model.types().of(call.type()) == ClaimTypes.Count.MANY;
+        boolean isBatch = !write.isOneRow() || run.model.types.of(call.type()) == ClaimTypes.Count.MANY;
         Tracked rows = role.returnsRows() ? before.value().with(Set.of(isBatch ? batch : claim)) : before.value();
         return Stream.concat(
                         answer.apply(found, true).stream()

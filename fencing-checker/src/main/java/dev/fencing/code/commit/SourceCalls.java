@@ -115,7 +115,7 @@ record SourceCalls(Interpreter run) {
     /** A call that is made for its effect may store any of its operands in the others. */
     private State stored(Frame frame, Expression.Call call, List<Expression> operands, State before) {
         boolean stores = PlainCalls.stores(call.name());
-        if ((frame.syntax().isUsed(call) && !stores) || run.model.sql().isStatement(frame.body(), call)) {
+        if ((frame.syntax().isUsed(call) && !stores) || run.model.sql.isStatement(frame.body(), call)) {
             return before;
         }
         boolean hasSource = frame.body().targets(call).stream().anyMatch(Member::hasBody);
@@ -133,7 +133,7 @@ record SourceCalls(Interpreter run) {
             if (isData
                     && !Transactions.joins(type.name())
                     && !Containers.isValue(type.name())
-                    && run.model.types().of(type) != ClaimTypes.Count.ONE
+                    && run.model.types.of(type) != ClaimTypes.Count.ONE
                     && (value.connection().isNone() || !StatementApis.keepsConnection(type.name()))
                     && (hasSource || stores || Containers.mutates(call.name()))) {
                 state = run.expressions.absorb(frame, operand, values, state);
@@ -205,7 +205,7 @@ record SourceCalls(Interpreter run) {
 
     private List<State.Result> target(Invocation invocation, Member target, State state) {
         Frame frame = invocation.frame();
-        boolean isStatement = run.model.sql().isDeclaration(target);
+        boolean isStatement = run.model.sql.isDeclaration(target);
         if (!isStatement && (!isFollowed(invocation, target, state) || target.isCompiled() || !target.hasBody())) {
             return opaque(invocation, target, state);
         }
@@ -233,7 +233,7 @@ record SourceCalls(Interpreter run) {
         boolean givesClaim = !model.claims(target)
                 && !invocation.name().equals(BodySyntax.CONSTRUCTOR)
                 && !isGetter(invocation, target)
-                && (model.types().holdsClaims(invocation.type())
+                && (model.types.holdsClaims(invocation.type())
                         || (!target.method().isVoid() && model.claimMethods().areReachedFrom(target)));
         boolean hasSites = !invocation.sites().isEmpty()
                 || !invocation.frame().call().sites().isEmpty();
@@ -276,7 +276,7 @@ record SourceCalls(Interpreter run) {
         }
         State state = run.database.changeEntity(frame, call, invocation.receiver(), invocation.operands(), entry);
         Frame.Call callee = new Frame.Call(
-                run.model.graph().body(target),
+                run.model.graph.body(target),
                 run.place(frame, call.span(), target),
                 invocation.receiver(),
                 Optional.of(run.root(frame, call)),
@@ -311,9 +311,7 @@ record SourceCalls(Interpreter run) {
             run.failures.ofMethod(frame, target, state);
         }
         State.Result result = run.libraries.derived(invocation, state);
-        if (!target.isCompiled()
-                && !target.method().isVoid()
-                && run.model.buffers().areReadBy(target)) {
+        if (!target.isCompiled() && !target.method().isVoid() && run.model.buffers.areReadBy(target)) {
             result = result.with(result.value().ofEarlierJob());
         }
         return List.of(queries ? result.with(Handles.loaded(frame, result.value())) : result);
@@ -324,7 +322,7 @@ record SourceCalls(Interpreter run) {
         Callee callee = run.model.callee(target);
         Frame frame = invocation.frame();
         StaticType type = invocation.type();
-        ClaimTypes.Count count = run.model.types().of(type);
+        ClaimTypes.Count count = run.model.types.of(type);
         if (!run.model.claims(target) || callee.isVoid()) {
             return results;
         }

@@ -33,7 +33,7 @@ record StatementInterpreter(Interpreter run) {
         // Without this, each statement would make all later states larger.
         Predicate<State.Slot> isDead = slot -> statement.span().contains(slot.at())
                 && (slot.name().isEmpty()
-                        ? !run.model.sql().isBound(frame.member(), slot.at())
+                        ? !run.model.sql.isBound(frame.member(), slot.at())
                         : statement instanceof Statement.Block || statement instanceof Statement.Try);
         return run(frame, statement, states, UNLABELLED).stream()
                 .map(state -> state.without(frame.call().id(), isDead))

@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionModel {
 
-    private final CallGraph graph;
-    private final ExecutedSql sql;
-    private final ClaimTypes types;
-    private final KeyFields keyFields;
-    private final Buffers buffers;
-    private final EarlierValues earlierValues = new EarlierValues(this);
-    private final LongCalls longCalls = new LongCalls();
-    private final Effects effects = new Effects(this);
+    final CallGraph graph;
+    final ExecutedSql sql;
+    final ClaimTypes types;
+    final KeyFields keyFields;
+    final Buffers buffers;
+    final EarlierValues earlierValues = new EarlierValues(this);
+    final LongCalls longCalls = new LongCalls();
+    final Effects effects = new Effects(this);
     private final Map<Member, ProxyAdvice> advice = new HashMap<>();
     private final Map<Member, Boolean> inTransaction = new HashMap<>();
     private final Map<Member, Boolean> beginning = new HashMap<>();
@@ -72,28 +72,8 @@ public final class TransactionModel {
         limits.putIfAbsent(member, limit);
     }
 
-    LongCalls longCalls() {
-        return longCalls;
-    }
-
-    Effects effects() {
-        return effects;
-    }
-
-    CallGraph graph() {
-        return graph;
-    }
-
     ProgramIndex module() {
         return graph.module();
-    }
-
-    ExecutedSql sql() {
-        return sql;
-    }
-
-    ClaimTypes types() {
-        return types;
     }
 
     Wiring wiring() {
@@ -124,18 +104,6 @@ public final class TransactionModel {
     /** The same for all calls of a method. */
     Passage passage(Member method) {
         return advice(method).isPresent() ? proxies().ofAllCalls(method) : Passage.NEVER;
-    }
-
-    KeyFields keyFields() {
-        return keyFields;
-    }
-
-    EarlierValues earlierValues() {
-        return earlierValues;
-    }
-
-    Buffers buffers() {
-        return buffers;
     }
 
     ClaimMethods claimMethods() {

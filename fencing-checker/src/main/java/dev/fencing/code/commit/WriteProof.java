@@ -161,10 +161,10 @@ final class WriteProof implements Goal {
                 && value.closure().isEmpty()
                 && model.targets(call.body(), call.call()).stream().allMatch(target -> {
                     List<Parameter> parameters = target.method().parameters();
-                    TypedBody body = model.graph().body(target);
+                    TypedBody body = model.graph.body(target);
                     return parameters.size() == call.arguments().size()
                             && model.callee(target).epochs().isEmpty()
-                            && model.types().holdsClaims(body.typeOf(parameters.get(position)));
+                            && model.types.holdsClaims(body.typeOf(parameters.get(position)));
                 });
     }
 
