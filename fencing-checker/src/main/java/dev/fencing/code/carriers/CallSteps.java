@@ -59,7 +59,7 @@ record CallSteps(ForeignFlow flow, Place site) {
 
     void enter(Member target, int position) {
         if (target.isCompiled() || !target.hasBody()) {
-            Callee callee = flow.callee(target);
+            Callee callee = flow.module.methods().callee(target);
             if (position < callee.parameters()
                     && flow.module.implementations().overrides(callee).isEmpty()
                     && flow.fences.presents(callee, position)) {

@@ -15,7 +15,6 @@ import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.Lambdas;
-import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -97,10 +96,6 @@ public final class ForeignFlow {
 
     void presentedIn(Member member) {
         presenter = presenter.or(() -> Optional.of(member));
-    }
-
-    Callee callee(Member member) {
-        return module.methods().callee(member);
     }
 
     /** A claim method turns the candidates that it has read into claims. Other checks judge what it returns. */

@@ -99,8 +99,9 @@ record LibrarySteps(ForeignFlow flow, Place site) {
                 .filter(each -> !each.method().annotations().isEmpty()
                         && !FrameworkCalls.of(flow.graph).isListener(each)
                         && flow.graph.methodAnnotations(each).anyMatch(Brokers::subscribes))
-                .filter(each ->
-                        flow.callee(each).parameterTypes().stream().limit(1).anyMatch(types::contains))
+                .filter(each -> flow.module.methods().callee(each).parameterTypes().stream()
+                        .limit(1)
+                        .anyMatch(types::contains))
                 .toList();
     }
 

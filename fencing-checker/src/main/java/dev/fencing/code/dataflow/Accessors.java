@@ -3,6 +3,7 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
@@ -120,17 +121,12 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
 
     /** Whether the class of the object declares the method, even if the type of the receiver could not be resolved. */
     private boolean hasSource() {
+        Methods methods = body.module().methods();
         return object.cells().stream()
-                .flatMap(cell ->
-                        body
-                                .module()
-                                .methods()
-                                .method(
-                                        cell.type(),
-                                        call.name(),
-                                        call.arguments().size())
-                                .stream())
-                .anyMatch(callee -> body.module().methods().withBody(callee).isPresent());
+                .flatMap(cell -> methods
+                        .method(cell.type(), call.name(), call.arguments().size())
+                        .stream())
+                .anyMatch(callee -> methods.withBody(callee).isPresent());
     }
 
     /** In {@code return this.epoch == epoch ? this : new Command(sku, epoch)}, the copy describes both results. */

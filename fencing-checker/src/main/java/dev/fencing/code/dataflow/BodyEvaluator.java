@@ -96,8 +96,7 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         for (int i = 0; i < pattern.components().size(); i++) {
             if (pattern.components().get(i) instanceof Expression.TypePattern component) {
                 Optional<Source> origin = i < fields.size()
-                        ? new BeanProperties(body.module())
-                                .get(type, fields.get(i).name(), component.name())
+                        ? evaluator.property(type, fields.get(i).name(), component.name())
                         : Optional.empty();
                 match(
                         component,

@@ -169,12 +169,12 @@ final class CallInliner {
             }
             return Optional.of(result);
         }
-        if (result instanceof Value.Text) {
+        if (result instanceof Value.Text string) {
             // SQL that depends on the arguments cannot have been checked in the callee's file.
             boolean passedThrough = !result.cells().isEmpty() || values.stream().anyMatch(SqlValues::isWrite);
             return here || passedThrough || body.evaluation().seeksNames()
                     ? Optional.of(result)
-                    : kept(callee, result, call.span());
+                    : kept(callee, string, call.span());
         }
         if (!(result instanceof Value.Row) && values.stream().anyMatch(each -> Mutable.overlap(each, result))) {
             return Optional.of(result);
@@ -209,8 +209,7 @@ final class CallInliner {
         if (targets.size() == 1) {
             return evaluate(call, targets.get(0), values);
         }
-        Value result = body.memory()
-                .anyOf(targets, each -> evaluate(call, each, values).orElseGet(Value::unknown), call.span());
+        Value result = anyOf(call, targets, values);
         // A limit may have stopped one of them.
         evaluated = false;
         return Optional.of(result);
@@ -219,10 +218,12 @@ final class CallInliner {
     /** Returns the strings that the implementations of an abstract method make of these arguments. */
     private Optional<Value> ofImplementations(Expression.Call call, Callee callee, List<Value> values) {
         List<Callee> targets = implementations(callee);
-        return targets.isEmpty()
-                ? Optional.empty()
-                : Optional.of(body.memory()
-                        .anyOf(targets, each -> evaluate(call, each, values).orElseGet(Value::unknown), call.span()));
+        return targets.isEmpty() ? Optional.empty() : Optional.of(anyOf(call, targets, values));
+    }
+
+    private Value anyOf(Expression.Call call, List<Callee> targets, List<Value> values) {
+        return body.memory()
+                .anyOf(targets, each -> evaluate(call, each, values).orElseGet(Value::unknown), call.span());
     }
 
     private List<Callee> implementations(Callee callee) {
@@ -232,10 +233,7 @@ final class CallInliner {
     }
 
     /** A string that is returned from another file is checked in that file. */
-    private static Optional<Value> kept(Callee callee, Value value, Span call) {
-        if (!(value instanceof Value.Text text)) {
-            return Optional.of(value);
-        }
+    private static Optional<Value> kept(Callee callee, Value.Text text, Span call) {
         // The callee only hands back a parameter of the caller.
         if (text.text() instanceof TextExpression.Hole hole && hole.parameter().isPresent()) {
             return Optional.of(new Value.Text(new TextExpression.Hole(call.start(), hole.parameter())));

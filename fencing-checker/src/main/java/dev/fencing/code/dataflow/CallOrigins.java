@@ -66,8 +66,7 @@ final class CallOrigins {
                 .or(() -> body.receiver().fields());
         List<Value> arguments = call.arguments().stream().map(this::valueOf).toList();
         Optional<Callee> callee = body.callees().of(call);
-        callee.ifPresent(known ->
-                new HandedArguments(body, evaluator, objects).hand(call, known, object, call.arguments(), arguments));
+        callee.ifPresent(known -> new HandedArguments(body, evaluator, objects).hand(call, known, object, arguments));
         new RowChanges(body, evaluator).apply(call, arguments);
         return remember(
                 call,
@@ -97,8 +96,7 @@ final class CallOrigins {
                 : Optional.of(target);
         List<Value> arguments = callee.filter(known -> known.parameters() == 1).flatMap(any -> input).stream()
                 .toList();
-        callee.ifPresent(known ->
-                new HandedArguments(body, evaluator, objects).hand(call, known, object, call.arguments(), arguments));
+        callee.ifPresent(known -> new HandedArguments(body, evaluator, objects).hand(call, known, object, arguments));
         return remember(
                 reference,
                 callee.flatMap(known -> results.ofCallee(call, known, object, arguments, result)

@@ -14,6 +14,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Determines whether each iteration of a loop, or each call of a lambda, has its own claim. */
 record ClaimLoops(MethodState body) {
@@ -35,33 +36,20 @@ record ClaimLoops(MethodState body) {
                 }));
         boolean claims = Trees.find(iteration, Statement.Loop.class)
                         .flatMap(inner -> inner.over().stream())
-                        .anyMatch(jobs -> jobs instanceof Expression.Call
-                                && body.callees()
-                                        .of(jobs)
-                                        .filter(Callee::claims)
-                                        .isPresent())
+                        .anyMatch(jobs -> calls(jobs, Callee::claims))
                 || own.stream()
                         .map(syntax::declaredBy)
-                        .anyMatch(variable -> holdsClaim(
-                                        Optional.of(body.types().type(variable).name()))
+                        .anyMatch(variable -> holdsClaim(variable)
                                 || ((BodySyntax.position(elements, variable.declaration()) >= 0
                                                 || !at.contains(variable.span()))
                                         && isClaim(variable)))
-                || values.stream()
-                        .anyMatch(value -> value instanceof Expression.Call
-                                && body.callees()
-                                        .of(value)
-                                        .filter(Callee::givesEpoch)
-                                        .isPresent());
+                || values.stream().anyMatch(value -> calls(value, Callee::givesEpoch));
         if (claims
                 && Trees.find(iteration, Expression.Name.class)
                         .noneMatch(name -> syntax.variable(name)
                                 .map(variable -> !own.contains(variable.declaration())
                                         && !at.contains(variable.span())
-                                        && (isClaim(variable)
-                                                || holdsClaim(Optional.of(body.types()
-                                                        .type(variable)
-                                                        .name()))))
+                                        && (isClaim(variable) || holdsClaim(variable)))
                                 .or(() -> body.types()
                                         .field(name)
                                         .map(field -> EpochFields.of(body.module())
@@ -77,6 +65,16 @@ record ClaimLoops(MethodState body) {
                 .declaredBy(variable.declaration())
                 .filter(each -> each.value().isClaim())
                 .isPresent();
+    }
+
+    private boolean holdsClaim(LocalVariable variable) {
+        return EpochFields.of(body.module())
+                .holdsClaim(body.types().type(variable).name());
+    }
+
+    private boolean calls(Expression value, Predicate<Callee> wanted) {
+        return value instanceof Expression.Call
+                && body.callees().of(value).filter(wanted).isPresent();
     }
 
     private boolean holdsClaim(Optional<String> type) {

@@ -299,7 +299,7 @@ public final class ExpressionEvaluator implements Evaluator {
 
     @Override
     public void invoke(ProgramIndex.Known in, Method method, List<Value> arguments, Span call) {
-        new Invocations(body, this, false).evaluate(in, method, arguments, Optional.of(call));
+        new Invocations(body, this).evaluate(in, method, arguments, Optional.of(call));
     }
 
     @Override

@@ -11,12 +11,8 @@ import java.util.Optional;
 /** Records the arguments that are wrong if the callee presents their epoch. */
 record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObjects objects) {
 
-    void hand(
-            Expression.Call call,
-            Callee callee,
-            Optional<Value> object,
-            List<Expression> written,
-            List<Value> arguments) {
+    void hand(Expression.Call call, Callee callee, Optional<Value> object, List<Value> arguments) {
+
         // A private helper that has been evaluated with these arguments has shown what it does with them.
         if (callee.claims()
                 || body.place().claims()
@@ -29,8 +25,9 @@ record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObj
                                 callee, EpochResults.RECEIVER, body.seen(call.span()), each.origin(""))));
         for (int i = 0; i < arguments.size(); i++) {
             Value value = arguments.get(i);
+            Expression written = call.arguments().get(i);
             boolean isLost = objects.isUnmarkedRow(
-                            body.types().type(written.get(i)).content().name())
+                            body.types().type(written).content().name())
                     && !EpochResults.isClaimed(value)
                     && !value.isNull()
                     && !(value instanceof Value.Bean bean && bean.entries().hasClaim());
@@ -41,7 +38,7 @@ record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObj
                         .add(new MethodState.Handed(
                                 callee,
                                 i,
-                                evaluator.bound(value, written.get(i).span()).at(),
+                                evaluator.bound(value, written.span()).at(),
                                 source.get()));
             }
         }

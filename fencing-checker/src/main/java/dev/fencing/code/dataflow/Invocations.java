@@ -24,8 +24,8 @@ import java.util.Optional;
 /** Evaluates a callee in the context of its arguments. Recursion over scalar arguments is iterated to a fixed point. */
 public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver receiver) {
 
-    Invocations(MethodState caller, ExpressionEvaluator evaluator, boolean onThis) {
-        this(caller, evaluator, onThis ? caller.receiver() : new Receiver(Optional.empty()));
+    Invocations(MethodState caller, ExpressionEvaluator evaluator) {
+        this(caller, evaluator, new Receiver(Optional.empty()));
     }
 
     /** Whether a built statement that a method returns is checked as each caller completes it, and not before. */

@@ -45,7 +45,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                 .map(parameter -> Value.unknown())
                 .toList();
         String name = each.className() + "." + each.method().name();
-        return Optional.of(new Invocations(body, evaluator, false)
+        return Optional.of(new Invocations(body, evaluator)
                         .evaluate(each.in(), each.method(), parameters, Optional.of(call))
                         .result())
                 .flatMap(Value.DeclaredText::textOf)

@@ -176,9 +176,7 @@ public final class BodyCalls implements CallFacts {
     @Override
     public boolean retries(Expression call, Span earlier) {
         CallSite site = site(call);
-        Optional<Callee> self = body.place()
-                .method()
-                .map(method -> body.module().methods().callee(body.place().in(), method));
+        Optional<Callee> self = body.place().member().map(body.module().methods()::callee);
         boolean recursive = summaries.sharesClaim(site) && site.callee().equals(self);
         String written = SourceText.compact(body.file(), call.span());
         return recursive

@@ -7,7 +7,6 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.check.ClaimStatements;
@@ -35,10 +34,9 @@ public final class ClaimValues implements LockedValues.Evaluated {
     public Optional<LockedValues> traced() {
         if (traced == null) {
             traced = body.place()
-                    .method()
-                    .filter(method -> method.body().isPresent())
-                    .map(method ->
-                            new LockedValues(new Member(body.place().in(), method), Locks.of(body.module()), this))
+                    .member()
+                    .filter(Member::hasBody)
+                    .map(member -> new LockedValues(member, Locks.of(body.module()), this))
                     .orElse(null);
         }
         return Optional.ofNullable(traced);
@@ -54,10 +52,9 @@ public final class ClaimValues implements LockedValues.Evaluated {
         if (forms.isEmpty() || (forms.size() > 1 && name.isEmpty())) {
             return Optional.empty();
         }
-        Optional<Method> declaration =
-                body.place().method().filter(method -> method.body().isEmpty());
+        Optional<Member> declaration = body.place().member().filter(member -> !member.hasBody());
         if (declaration.isPresent()) {
-            return Locks.of(body.module()).boundIn(new Member(body.place().in(), declaration.get()), name, ordinal);
+            return Locks.of(body.module()).boundIn(declaration.get(), name, ordinal);
         }
         Placeholders all = forms.get(0);
         return use.bound(name, ordinal, all).flatMap(bound -> {
