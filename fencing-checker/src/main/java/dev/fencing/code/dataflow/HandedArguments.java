@@ -12,7 +12,6 @@ import java.util.Optional;
 record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObjects objects) {
 
     void hand(Expression.Call call, Callee callee, Optional<Value> object, List<Value> arguments) {
-
         // A private helper that has been evaluated with these arguments has shown what it does with them.
         if (callee.claims()
                 || body.place().claims()
