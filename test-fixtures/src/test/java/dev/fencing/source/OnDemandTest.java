@@ -26,9 +26,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -41,14 +43,16 @@ final class OnDemandTest {
 
     @Test
     @Tag("slow")
-    void labelledCases() {
-        for (JavaCase each : Corpus.java()) {
-            assertSame(
-                    each.files().stream()
-                            .map(file -> new JavaFile(file.name(), file.text()))
-                            .toList(),
-                    TableOptions.parse(each.option("Tables"), each.option("ClaimTables")));
-        }
+    void aSampleOfTheLabelledCases() {
+        List<JavaCase> cases = new ArrayList<>(Corpus.java());
+        Collections.shuffle(cases, new Random(Long.getLong("fencing.seed", 1)));
+        cases.subList(0, 40).forEach(OnDemandTest::assertSame);
+    }
+
+    @Test
+    @Tag("long")
+    void everyLabelledCase() {
+        assertThat(Corpus.java()).hasSizeGreaterThan(200).allSatisfy(OnDemandTest::assertSame);
     }
 
     /** Only some members of these files are evaluated, and the write needs others than the one with the sink. */
@@ -134,7 +138,7 @@ final class OnDemandTest {
         assertThatThrownBy(() -> checker.check(store)).hasCauseInstanceOf(StackOverflowError.class);
     }
 
-    @Tag("audits")
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"flowable-engine", "flowable-job-service", "jobrunr", "quartz", "spring-batch"})
     void auditedCode(String name) throws IOException {
@@ -193,6 +197,14 @@ final class OnDemandTest {
                         List.of(copy),
                         List.of(),
                         List.of())));
+    }
+
+    private static void assertSame(JavaCase labelled) {
+        assertSame(
+                labelled.files().stream()
+                        .map(file -> new JavaFile(file.name(), file.text()))
+                        .toList(),
+                TableOptions.parse(labelled.option("Tables"), labelled.option("ClaimTables")));
     }
 
     /** Returns the findings. */
