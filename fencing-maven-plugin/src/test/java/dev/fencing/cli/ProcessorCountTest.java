@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sources are parsed on several threads, which must not show in the output. */
+/** Sources and scripts are read on several threads, which must not show in the output. */
 @Tag("slow")
 final class ProcessorCountTest {
 
@@ -35,20 +35,49 @@ final class ProcessorCountTest {
                             i == 7 ? "" : "}"));
         }
 
-        assertThat(check(4))
+        assertThat(check(4, "--tables=inventory"))
                 .contains("[UnfencedWrite]", "cannot be parsed as Java")
-                .isEqualTo(check(1));
+                .isEqualTo(check(1, "--tables=inventory"));
+    }
+
+    /** The statements of all scripts make one protocol, whose findings name the first statement that does not fit. */
+    @Test
+    void scriptsWithAClaimTableGiveTheSameProtocol() throws Exception {
+        Path sources = Files.createDirectory(folder.resolve("src"));
+        Files.writeString(sources.resolve("Worker.java"), """
+                import dev.fencing.annotations.*;
+                import org.springframework.jdbc.core.JdbcTemplate;
+                class Worker {
+                    @ClaimStatement long claim(JdbcTemplate jdbc) {
+                        return jdbc.queryForObject("UPDATE jobs SET status = 'claimed', lease_epoch = lease_epoch + 1,"
+                            + " lease_expires_at = now() + INTERVAL '1 minute' WHERE status = 'pending' RETURNING lease_epoch", Long.class);
+                    }
+                    int complete(JdbcTemplate jdbc, long id, @FencingEpoch long epoch) {
+                        return jdbc.update("UPDATE jobs SET status = 'done' WHERE id = ? AND lease_epoch = ?", id, epoch);
+                    }
+                }""");
+        for (int i = 0; i < 100; i++) {
+            // The first script takes longest.
+            Files.writeString(
+                    sources.resolve("reap%03d.sql".formatted(i)),
+                    "SELECT count(*) FROM jobs;\n".repeat(i == 0 ? 5_000 : 1)
+                            + "UPDATE jobs SET status = 'failed' WHERE status = 'claimed' AND lease_expires_at < now();");
+        }
+
+        assertThat(check(4, "--claim-tables=jobs"))
+                .contains("sets it to failed (reap000.sql:5001)")
+                .isEqualTo(check(1, "--claim-tables=jobs"));
     }
 
     /** Returns the console's output, followed by the SARIF. */
-    private String check(int processors) throws Exception {
+    private String check(int processors, String tables) throws Exception {
         ProcessBuilder command = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:ActiveProcessorCount=" + processors,
                 Main.class.getName(),
                 "check",
-                "--tables=inventory",
+                tables,
                 "--sarif=out.sarif",
                 "src");
         command.environment().put("CLASSPATH", System.getProperty("java.class.path"));

@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 
 /**
  * The engine behind {@code FenceChecker}. For each script or SQL string, it finds the fenced tables and claim tables,
- * runs the rules and applies the allowances. Immutable and thread-safe.
+ * runs the rules and applies the allowances. Thread-safe, unless it {@linkplain #collectsStatements collects}.
  */
 public final class SqlChecker {
 
@@ -155,6 +155,14 @@ public final class SqlChecker {
 
     public Optional<Protocols> protocols() {
         return protocols;
+    }
+
+    /** Whether statements are collected for a protocol or a survey. They must then come from one thread, in order. */
+    public boolean collectsStatements() {
+        boolean hasClaimTables = !tables.declarations().claims().isEmpty();
+        return protocols
+                .filter(each -> hasClaimTables || each.watcher().isPresent())
+                .isPresent();
     }
 
     /** Returns a checker of other declarations, such as entities, whose statements belong to the same protocols. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntBiFunction;
 
@@ -36,8 +37,11 @@ public final class Protocols {
     private final boolean isOfOneModule;
     private final Map<String, Map<Statement, List<Move>>> statements = new HashMap<>();
     private final Map<Move, Statement> places = new HashMap<>();
-    private final Map<String, String> unread = new HashMap<>();
     private final Map<String, Protocol> settled = new HashMap<>();
+
+    /** Scripts add to this in parallel if their own module has no claim table. */
+    private final Map<String, String> unread = new ConcurrentHashMap<>();
+
     private ToIntBiFunction<String, Integer> lines = (path, offset) -> 0;
     private boolean isSettled;
     private Optional<Consumer<SeenUpdate>> watcher = Optional.empty();

@@ -23,7 +23,7 @@ final class ScriptCheck {
     /** Longer text is a file of SQL, whatever its name, and must not be copied. */
     private static final int LONGEST_COMMAND = 100_000;
 
-    /** Scripts are independent, but checking large ones at the same time would multiply the heap needed. */
+    /** Checking large scripts at the same time would multiply the heap needed. */
     private static final int LONGEST_IN_PARALLEL = 1_000_000;
 
     private ScriptCheck() {}
@@ -33,10 +33,13 @@ final class ScriptCheck {
             progress.accept(script.path());
             return of(script, checker);
         };
-        boolean small = scripts.stream().allMatch(script -> script.text().length() <= LONGEST_IN_PARALLEL);
+        boolean isParallel = !InternalAccess.engine(checker).collectsStatements()
+                && scripts.stream().allMatch(script -> script.text().length() <= LONGEST_IN_PARALLEL);
         return SharedAllowances.of(
                 scripts,
-                small ? inParallel(scripts, check) : scripts.stream().map(check).toList());
+                isParallel
+                        ? inParallel(scripts, check)
+                        : scripts.stream().map(check).toList());
     }
 
     /**
