@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 
 /**
  * The engine behind {@code FenceChecker}. For each script or SQL string, it finds the fenced tables and claim tables,
- * runs the rules and applies the allowances. Thread-safe, unless it {@linkplain #collectsStatements collects}.
+ * runs the rules and applies the allowances. Thread-safe, unless {@link #collectsStatements} is true.
  */
 public final class SqlChecker {
 
