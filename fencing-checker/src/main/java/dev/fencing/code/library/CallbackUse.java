@@ -1,6 +1,7 @@
 package dev.fencing.code.library;
 
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * How a library's method runs the callback that it is given. Both the paths and the proof of a transaction ask here.
@@ -84,17 +85,23 @@ public enum CallbackUse {
     }
 
     private static boolean staysOnThread(String type, String method) {
+        // jOOQ and Resilience4j have such variants beside the methods that block.
+        if (Stream.of("Async", "Publisher", "CompletionStage").anyMatch(method::endsWith)) {
+            return false;
+        }
         return Transactions.bindsToThread(type, method)
                 || KotlinLibrary.runsInPlace(type)
                 || Transactions.looksLikeDatabase(type)
                 || OF_DATABASE.matcher(method).matches()
                 || (type.startsWith("dev.fencing.runtime.") && method.endsWith("nTransaction"))
-                || type.endsWith(".RetryTemplate")
+                || (type.endsWith(".RetryTemplate") && method.matches("execute|invoke"))
                 || type.equals(MyBatisDynamicSql.UTILITIES)
                 || (type.startsWith("io.github.resilience4j.retry.") && method.startsWith("execute"))
                 || (type.matches(
                                 "(?:com\\.github\\.benmanes\\.caffeine|com\\.google\\.common|org\\.springframework)\\.cache\\.(?:Loading)?Cache")
                         && method.startsWith("get"))
-                || type.startsWith("io.micrometer.");
+                || (type.startsWith("io.micrometer.")
+                        && method.matches(
+                                "record(?:Callable)?|(?:observe|scoped|tryScoped)(?:Checked)?(?:WithContext)?"));
     }
 }

@@ -75,9 +75,10 @@ public final class ThreadTransactions {
 
     /** Whether a method returns a function that runs the callback on the thread that calls that function. */
     public static boolean decoratesCallback(String type, String method) {
-        return type.startsWith("io.github.resilience4j.retry.")
-                && method.startsWith("decorate")
-                && !method.endsWith("Stage");
+        return (type.startsWith("io.github.resilience4j.retry.")
+                        && method.startsWith("decorate")
+                        && !method.endsWith("Stage"))
+                || (type.startsWith("io.micrometer.") && method.matches("wrap(?:Checked)?"));
     }
 
     /** Whether the callback runs on this thread when its transaction ends, which is before the thread's job does. */
