@@ -4,6 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.entity.LateLocks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Operation;
@@ -14,6 +15,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.models.orm.LockedQueries;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -235,13 +237,14 @@ final class ExecutedSql {
         summaries.body(module.methods().callee(member)).ifPresent(body -> {
             ClaimValues values = new ClaimValues(body);
             for (Expression call : body.callsInOrder()) {
-                boolean isLocked = LockedQueries.isLocked(call);
+                Optional<Mention> lock =
+                        Optional.of(new Mention(member, call)).filter(any -> LockedQueries.isLocked(call));
                 for (MethodState.Execution each : body.executedBy(call)) {
                     declaredSql
                             .texts(each.use())
                             .forEach(text -> found.executed()
                                     .computeIfAbsent(call.span(), key -> new ArrayList<>())
-                                    .add(inBody(values, each, text, isLocked, found.bound())));
+                                    .add(inBody(values, each, text, lock, found.bound())));
                 }
             }
             for (SqlUse use : body.uses()) {
@@ -260,8 +263,15 @@ final class ExecutedSql {
     }
 
     private Sql inBody(
-            ClaimValues values, MethodState.Execution execution, ParsedSql text, boolean isLocked, Set<Span> operands) {
-        StatementRole role = role(text, execution.use(), isLocked);
+            ClaimValues values,
+            MethodState.Execution execution,
+            ParsedSql text,
+            Optional<Mention> lock,
+            Set<Span> operands) {
+        StatementRole role = new LateLocks(graph)
+                .inCall(
+                        role(text, execution.use(), lock.isPresent()),
+                        lock.filter(any -> execution.use().language() == Language.ENTITIES));
         Map<StatementRole.Bind, Operand> all = new HashMap<>();
         for (StatementRole.Bind parameter : role.binds()) {
             execution
@@ -390,7 +400,10 @@ final class ExecutedSql {
         }
         return texts.stream()
                 .map(each -> {
-                    StatementRole role = role(each.text(), each.use(), isLocked);
+                    StatementRole written = role(each.text(), each.use(), isLocked);
+                    StatementRole role = isLocked && each.use().language() == Language.ENTITIES
+                            ? new LateLocks(graph).inMethod(written, method)
+                            : written;
                     return new Sql(
                             isCached && role.isQuery()
                                     ? role.withoutCheck(Optional.of(

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the fenced tables that the callbacks and listeners of entities write by changing other entities. */
@@ -39,6 +40,11 @@ record LifecycleCallbacks(CallGraph graph, FencedEntities entities, EntityChange
 
     /** Returns the methods of an entity, of its superclasses and of their listeners. */
     Stream<Member> methods(String entity) {
+        return methods(entity, ManagedEntities::isWriteCallback);
+    }
+
+    /** The same for the callbacks with certain annotations. */
+    Stream<Member> methods(String entity, Predicate<String> annotations) {
         ProgramIndex module = graph.module();
         return graph.applicationTypes(entity)
                 .flatMap(in -> Stream.concat(
@@ -48,7 +54,7 @@ record LifecycleCallbacks(CallGraph graph, FencedEntities entities, EntityChange
                                 .flatMap(each -> Attribute.constants(each, "value").stream())
                                 .flatMap(listener -> graph.applicationTypes(module.qualified(listener, in)))))
                 .flatMap(in -> in.type().methods().stream()
-                        .filter(method -> Names.hasAnnotation(method.annotations(), ManagedEntities::isWriteCallback))
+                        .filter(method -> Names.hasAnnotation(method.annotations(), annotations))
                         .flatMap(method -> graph.declared(in.type().qualifiedName(), method.name()).stream()));
     }
 

@@ -9,6 +9,8 @@ import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -52,20 +54,20 @@ public final class NewRows {
 
     private boolean isCreated;
 
-    private NewRows(OrmAnalysis orm, Entity entity) {
+    private NewRows(OrmAnalysis orm, Entity entity, List<KnownField> keyFields) {
         this.orm = orm;
         this.graph = orm.graph();
         this.entity = entity;
-        this.keyFields = orm.entities().keyFields(entity);
+        this.keyFields = keyFields;
     }
 
     /** Whether a call such as {@code save(row)} changes no existing row of an entity. */
     public static boolean areSavedBy(OrmAnalysis orm, Member member, Expression.Call save, Entity entity) {
-        return Budget.separately(() -> new NewRows(orm, entity).inserts(member, save))
+        return Budget.separately(() -> new NewRows(orm, entity, orm.entities().keyFields(entity)).inserts(member, save))
                 .orElse(false);
     }
 
-    private boolean inserts(Member member, Expression.Call save) {
+    private void trace(Member member, Expression.Call save) {
         TypedBody body = graph.body(member);
         follow(member, save.arguments().isEmpty() ? List.of(body.receiver(save)) : save.arguments());
         while (!pending.isEmpty()) {
@@ -73,10 +75,38 @@ public final class NewRows {
             visit(pending.pop());
         }
         isTraced &= isCreated;
+    }
+
+    /** Whether Spring Data tells that the object is new by asking it, or by its version, and not by its key. */
+    private boolean isNewWhateverItsKey(Member member, Expression.Call save) {
+        if (graph.module()
+                .hasSupertype(entity.className(), type -> Names.simple(type).equals(ManagedEntities.PERSISTABLE))) {
+            return graph.applicationTypes(entity.className())
+                    .flatMap(Known::methods)
+                    .filter(each -> each.method().name().equals("isNew"))
+                    .map(graph::body)
+                    .noneMatch(body -> body.syntax().expressions().stream()
+                            .anyMatch(each ->
+                                    isKey(body, each) || Trees.methodOf(each).equals("getId")));
+        }
+        return orm.entities()
+                .nullVersion(entity)
+                .filter(version -> {
+                    // A constructor, a setter or a builder gives an object its version as it would a key.
+                    NewRows versions = new NewRows(orm, entity, List.of(version));
+                    versions.trace(member, save);
+                    return versions.keys.stream().allMatch(value -> Trees.isLiteral(value.at(), "null"));
+                })
+                .isPresent();
+    }
+
+    private boolean inserts(Member member, Expression.Call save) {
+        TypedBody body = graph.body(member);
+        trace(member, save);
         if (!isTraced && orm.origins().mayBeLoaded(member, orm.origins().saved(body, save))) {
             return false;
         }
-        if (save.name().startsWith("save") && orm.entities().isNewWhateverItsKey(entity)) {
+        if (save.name().startsWith("save") && isNewWhateverItsKey(member, save)) {
             return true;
         }
         // A converter or a framework has made the object, and is not expected to assign a key that is generated.

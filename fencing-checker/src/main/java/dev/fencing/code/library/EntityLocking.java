@@ -1,6 +1,7 @@
 package dev.fencing.code.library;
 
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** How JPA, Hibernate and Spring Data protect an entity from concurrent updates. Names are simple names. */
 public final class EntityLocking {
@@ -18,7 +19,21 @@ public final class EntityLocking {
 
     public static final String LOCK = "Lock";
 
+    private static final Pattern HARMLESS_HINT =
+            Pattern.compile("(?i).*(?:timeout|fetch_?size|comment|read_?only|flush_?mode|cache.*mode)");
+
     private EntityLocking() {}
+
+    /** Whether a query's hint, given by its text or by the name of a library's constant, leaves its lock as it is. */
+    public static boolean keepsLock(String hint) {
+        return HARMLESS_HINT.matcher(hint).matches();
+    }
+
+    /** Whether a method of a query can add an outer join, or change how it locks. */
+    public static boolean changesLock(String method) {
+        return method.matches(
+                "(?:set|apply)\\w*Graph|enableFetchProfile|setFollowOn\\w+|set\\w*Lock(?:Mode|Options)|setCacheable");
+    }
 
     /** Whether a constant is a lock mode that locks rows in the database. */
     public static boolean locksRows(String mode) {

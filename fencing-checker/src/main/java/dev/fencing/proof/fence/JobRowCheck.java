@@ -4,6 +4,7 @@ import dev.fencing.proof.Term;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Join;
 import dev.fencing.sql.syntax.LockClause;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
@@ -99,12 +100,26 @@ public final class JobRowCheck {
         } else if (locks.stream().anyMatch(lock -> lock.mode() == LockClause.Mode.KEY_SHARE)) {
             return new Flawed("uses FOR KEY SHARE, which does not block a takeover");
         }
+        if (isLocked && (counts || !isPlainRoot(select, source))) {
+            return new Flawed(
+                    "does not lock the job's row as it compares it, because Hibernate does so only for the first entity"
+                            + " of a query without DISTINCT, COUNT or an outer join");
+        }
         boolean locksRow = locks.size() == 1
                 && locks.get(0).complete()
                 && (locks.get(0).of().isEmpty() || locks.get(0).of().contains(name));
         return locksRow || isLocked || source.hasHint(ClaimCheck.LOCK_HINTS)
                 ? result
                 : new Flawed("does not lock the job's row, so the job can be taken over before the commit");
+    }
+
+    private static boolean isPlainRoot(Select select, TableSource job) {
+        List<TableSource> sources = select.from().sources();
+        return select.modifiers().isEmpty()
+                && sources.get(0).equals(job)
+                && sources.stream()
+                        .map(each -> each.join().type())
+                        .allMatch(type -> type == Join.Type.NONE || type == Join.Type.INNER);
     }
 
     private static Returned returned(Select select, String name) {

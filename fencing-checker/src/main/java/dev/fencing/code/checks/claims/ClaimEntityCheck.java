@@ -59,6 +59,7 @@ public final class ClaimEntityCheck {
     private final HeldEntities held;
     private final List<Claimed> claimed;
     private final GeneratedWrites generated;
+    private final List<WriteBackCheck> writeBacks;
     private final Optional<UnexplainedCalls> unexplained;
 
     /** {@code statements} holds the ids of the statements in mapper files. */
@@ -95,6 +96,9 @@ public final class ClaimEntityCheck {
                         .limit(1)
                         .map(table -> new Claimed(entity, table)))
                 .toList();
+        this.writeBacks = claimed.stream()
+                .map(each -> new WriteBackCheck(orm, each.entity(), each.table()))
+                .toList();
     }
 
     /** Whether a file must be checked even if it has no SQL. */
@@ -113,6 +117,7 @@ public final class ClaimEntityCheck {
         }
         Set<Member> changing = new HashSet<>();
         for (Member member : graph.members(file)) {
+            writeBacks.forEach(each -> each.check(member, findings));
             if (!areChangesProved(member, findings)) {
                 changing.add(member);
             }

@@ -96,7 +96,7 @@ public record Attribute(
         return annotation("OrderColumn").isPresent();
     }
 
-    boolean cascades(Cascade cascade) {
+    public boolean cascades(Cascade cascade) {
         Set<String> types = switch (cascade) {
             case SAVE -> SAVING;
             case MERGE -> MERGING;
@@ -109,7 +109,13 @@ public record Attribute(
                         .anyMatch(types::contains);
     }
 
-    boolean has(String element, String value) {
+    public boolean has(String element, String value) {
         return annotations.stream().anyMatch(each -> constants(each, element).contains(value));
+    }
+
+    /** Whether it leads to the rows of another table. */
+    public boolean isAssociation() {
+        return Stream.of("ManyToOne", "OneToOne", "OneToMany", "ManyToMany", "ElementCollection")
+                .anyMatch(each -> annotation(each).isPresent());
     }
 }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Determines which fenced tables JPA writes when an entity is changed, saved or deleted. */
@@ -362,21 +363,17 @@ public final class FencedEntities {
 
     /** Whether Spring Data inserts a new object, rather than merging it into the row with its id. */
     public boolean isInsertedWhenNew(Entity entity) {
-        return hasNullableVersion(entity)
+        return nullVersion(entity).isPresent()
                 || attributes(entity).stream()
                         .anyMatch(each -> each.annotation("GeneratedValue").isPresent());
     }
 
-    /** Whether Spring Data tells a new object by its version, or by asking it, and not by its key. */
-    public boolean isNewWhateverItsKey(Entity entity) {
-        return hasNullableVersion(entity)
-                || module.withSupertypes(entity.className()).stream()
-                        .map(Names::simple)
-                        .anyMatch(ManagedEntities.PERSISTABLE::equals);
-    }
-
-    private boolean hasNullableVersion(Entity entity) {
-        return version(entity).filter(each -> each.target().contains(".")).isPresent();
+    /** Returns the version by which Spring Data tells a new object, if that starts as {@code null}. */
+    public Optional<KnownField> nullVersion(Entity entity) {
+        return version(entity)
+                .filter(each -> each.target().contains("."))
+                .flatMap(each -> module.fieldSignature(each.owner(), each.name()))
+                .filter(each -> each.field().initializer().stream().allMatch(value -> Trees.isLiteral(value, "null")));
     }
 
     /** Returns the fields that are annotated as the key, or else the one with the usual name. */
@@ -396,6 +393,19 @@ public final class FencedEntities {
                 : annotated;
     }
 
+    /**
+     * Returns the entity classes of a type, and those to which some of their associations lead in any number of steps.
+     */
+    public Set<String> reached(String type, Predicate<Attribute> follows) {
+        return Worklist.closure(
+                of(type).stream().map(Entity::className).toList(),
+                name -> entities.of(name).stream()
+                        .flatMap(each -> attributes(each).stream())
+                        .filter(follows)
+                        .flatMap(each -> of(each.target()).stream())
+                        .map(Entity::className));
+    }
+
     /** Returns the attribute with {@code @Version}. */
     public Optional<Attribute> version(Entity entity) {
         return attributes(entity).stream()
@@ -413,7 +423,7 @@ public final class FencedEntities {
     }
 
     /** Returns the persistent attributes, including inherited and embedded ones. */
-    List<Attribute> attributes(Entity entity) {
+    public List<Attribute> attributes(Entity entity) {
         return attributes.computeIfAbsent(entity.className(), key -> {
             List<Attribute> all = new ArrayList<>();
             Set<String> visited = new HashSet<>();

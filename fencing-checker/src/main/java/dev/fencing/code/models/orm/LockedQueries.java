@@ -29,9 +29,13 @@ public final class LockedQueries {
 
     /** Whether a chain of calls sets such a lock. */
     public static boolean isLocked(Expression call) {
-        return Trees.chain(call).stream()
-                .anyMatch(step -> step.name().equals("setLockMode")
-                        && step.arguments().stream().map(Trees::nameOf).anyMatch(EntityLocking::locksRows));
+        return Trees.chain(call).stream().anyMatch(LockedQueries::setsLock);
+    }
+
+    /** Whether one call of such a chain does. */
+    public static boolean setsLock(Expression.Call step) {
+        return step.name().equals("setLockMode")
+                && step.arguments().stream().map(Trees::nameOf).anyMatch(EntityLocking::locksRows);
     }
 
     /** Returns the query of a repository's method such as {@code findByIdAndEpoch}, if it only tests for equality. */

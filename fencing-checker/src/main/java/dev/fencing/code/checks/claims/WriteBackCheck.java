@@ -1,0 +1,149 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.entity.AlwaysDirty;
+import dev.fencing.code.entity.DetachedCopies;
+import dev.fencing.code.entity.NewRows;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.RowLocks;
+import dev.fencing.code.entity.SavingCalls;
+import dev.fencing.code.execution.OpenTransactions;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.ClaimTable;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reports the calls after which Hibernate writes all columns of a job that the code has not changed. After a takeover,
+ * that restores the old epoch, and the stale worker passes its claim check.
+ */
+final class WriteBackCheck {
+
+    private final OrmAnalysis orm;
+    private final Entity job;
+    private final ClaimTable table;
+    private final DetachedCopies copies;
+    private final List<Entity> parents;
+    private final Optional<String> whyDirty;
+
+    /** {@code orm} is an analysis to which the claim tables are declared as fenced ones. */
+    WriteBackCheck(OrmAnalysis orm, Entity job, ClaimTable table) {
+        this.orm = orm;
+        this.job = job;
+        this.table = table;
+        this.copies = new DetachedCopies(orm, job);
+        String epoch = Entities.of(orm.graph().module()).attribute(job, table.epochColumn());
+        // If the epoch is the version, the update of an old copy finds no row.
+        boolean writesBack = job.tracked()
+                && orm.entities()
+                        .version(job)
+                        .filter(each -> each.name().equals(epoch))
+                        .isEmpty();
+        this.parents = orm.entities().all().stream()
+                .filter(each -> writesBack && copies.isMergedWith(each))
+                .toList();
+        this.whyDirty = writesBack && !Trees.hasAnnotation(job.in().type().annotations(), "DynamicUpdate")
+                ? new AlwaysDirty(orm).of(job)
+                : Optional.empty();
+    }
+
+    void check(Member member, FileFindings findings) {
+        if (parents.isEmpty() && whyDirty.isEmpty()) {
+            return;
+        }
+        TypedBody body = orm.graph().body(member);
+        String effect =
+                " That can write an old " + table.epochColumn() + " back to the claim table " + table.name() + ".";
+        for (Expression.Call call : body.syntax().calls()) {
+            if (mergesCopy(body, call)) {
+                findings.add(
+                        member,
+                        Rule.UnfencedAcknowledgement,
+                        call.span(),
+                        table.name(),
+                        call.name() + "() cascades to a " + job.name() + " that may be a detached copy." + effect,
+                        "Remove MERGE or ALL from the cascade that leads to " + job.name()
+                                + ", or load these entities in the transaction that saves them.");
+            } else if (whyDirty.isPresent()
+                    && loadsUnlocked(body, call)
+                    && new OpenTransactions(orm.graph()).mayFlush(member, call)) {
+                findings.add(
+                        member,
+                        Rule.UnfencedAcknowledgement,
+                        call.span(),
+                        table.name(),
+                        "This loads a " + job.name() + " without a lock, and Hibernate updates it because "
+                                + whyDirty.get() + "." + effect,
+                        "Put @DynamicUpdate on " + job.in().type().name() + ", or load it in a read-only transaction.");
+            }
+        }
+    }
+
+    private boolean mergesCopy(TypedBody body, Expression.Call call) {
+        if (!(ManagedEntities.insertsOrUpdates(call.name()) || ManagedEntities.updates(call.name()))
+                || !SavingCalls.saves(body, call)) {
+            return false;
+        }
+        String type = orm.savedType(body, call);
+        boolean isGeneric = orm.entities().of(type).isEmpty();
+        return parents.stream()
+                        .filter(parent -> isGeneric
+                                ? new GeneratedWrites(orm).isCalledWith(body.member(), parent)
+                                : orm.graph().mayBe(type, parent.className()))
+                        .anyMatch(parent -> !persists(body, call, parent))
+                && (isGeneric
+                        ? orm.graph().callers(body.member()).stream()
+                                .anyMatch(site -> copies.mayReach(new Mention(site.caller(), site.call())))
+                        : copies.mayReach(new Mention(body.member(), call)));
+    }
+
+    /** Spring Data persists a new parent, and that never copies the state of a detached job. */
+    private boolean persists(TypedBody body, Expression.Call call, Entity parent) {
+        return orm.isRepository(body.owner(call))
+                && orm.entities().isInsertedWhenNew(parent)
+                && NewRows.areSavedBy(orm, body.member(), call, parent);
+    }
+
+    private boolean loadsUnlocked(TypedBody body, Expression.Call call) {
+        if (!orm.entities()
+                .reached(body.type(call).content().name(), WriteBackCheck::isEager)
+                .contains(job.className())) {
+            return false;
+        }
+        ProgramIndex module = orm.graph().module();
+        boolean isLazyLoad = body.field(call)
+                .map(field -> Attribute.of(module, field))
+                .filter(each -> each.isAssociation()
+                        && !isEager(each)
+                        && call.arguments().isEmpty())
+                .isPresent();
+        boolean isQuery =
+                orm.isManaged(body, call) && body.targetsWithBody(call).isEmpty() && !SavingCalls.saves(body, call);
+        // A claim reads back the row that its update has locked.
+        boolean readsBack = module.methods().callee(body.member()).claims() && ManagedEntities.findsById(call.name());
+        return (isLazyLoad || isQuery)
+                && !readsBack
+                && body.syntax()
+                        .withUses(body.syntax().lastOfChain(call))
+                        .map(use -> body.syntax()
+                                .calledOn(use)
+                                .<Expression>map(body.syntax()::lastOfChain)
+                                .orElse(use))
+                        .flatMap(last -> Trees.chain(last).stream())
+                        .noneMatch(step -> new RowLocks(module).areTakenBy(body, step));
+    }
+
+    private static boolean isEager(Attribute association) {
+        return association.isCollection() ? association.has("fetch", "EAGER") : !association.has("fetch", "LAZY");
+    }
+}

@@ -1,0 +1,195 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.orm.LockedQueries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.check.StatementRole;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds what keeps Hibernate from locking a row in the query that reads it, although the query's text looks plain. With
+ * an outer join or {@code DISTINCT}, it reads without a lock and then locks by the key alone, so a takeover fits in
+ * between. Each answer is worded to follow "the claim check".
+ */
+public record LateLocks(CallGraph graph) {
+
+    /** Returns the role of a repository method's query, without its claim check if that locks late. */
+    public StatementRole inMethod(StatementRole role, Member method) {
+        return checked(role, entity -> of(method, entity));
+    }
+
+    /** The same for a call, if it is one that locks. */
+    public StatementRole inCall(StatementRole role, Optional<Mention> call) {
+        return checked(role, entity -> call.flatMap(each -> of(each.member(), each.at(), entity)));
+    }
+
+    private StatementRole checked(StatementRole role, Function<Entity, Optional<String>> flaw) {
+        Optional<String> why = role.check().filter(any -> role.isQuery()).stream()
+                .flatMap(check -> Entities.of(graph.module()).all().stream()
+                        .filter(each -> each.name()
+                                .equalsIgnoreCase(check.table().name().name())))
+                .flatMap(entity -> flaw.apply(entity).stream())
+                .findFirst();
+        return why.isPresent() ? role.withoutCheck(why) : role;
+    }
+
+    /** Judges a repository's method with {@code @Lock}. */
+    public Optional<String> of(Member method, Entity entity) {
+        List<Annotation> annotations = graph.inheritedAnnotations(method).toList();
+        if (Trees.hasAnnotation(annotations, "EntityGraph")) {
+            return because("its entity graph", "load the association afterwards");
+        }
+        boolean hasUnknownHint = annotations.stream()
+                .filter(each -> each.is("QueryHints"))
+                .flatMap(each -> each.value("value").stream())
+                .flatMap(hints -> Trees.elements(hints).stream())
+                .anyMatch(each -> !(each instanceof Expression.Annotated hint
+                        && hint.annotation()
+                                .value("name")
+                                .filter(name -> keepsLock(name, method))
+                                .isPresent()));
+        if (hasUnknownHint) {
+            return because("a query hint", "remove it");
+        } else if (!Trees.hasAnnotation(annotations, "Query") && !derivesPlainQuery(method, entity)) {
+            return because("the DISTINCT or outer join of its derived query", "write a @Query without one");
+        }
+        return ofMapping(entity);
+    }
+
+    /** Judges a call that runs a query after {@code setLockMode}. */
+    public Optional<String> of(Member member, Expression call, Entity entity) {
+        return settings(graph.body(member), call)
+                .filter(this::changesLock)
+                .findFirst()
+                .flatMap(step -> because(Trees.methodOf(step.at()), "remove that call"))
+                .or(() -> ofMapping(entity));
+    }
+
+    /** Judges the joins that every query of an entity has. */
+    public Optional<String> ofMapping(Entity entity) {
+        List<Entity> classes = Entities.of(graph.module()).below(entity.className());
+        boolean hasFurtherTable = classes.stream()
+                        .flatMap(each -> graph.applicationTypes(each.className()))
+                        .flatMap(in -> in.type().annotations().stream())
+                        .anyMatch(each -> each.is("SecondaryTable")
+                                || each.is("SecondaryTables")
+                                || (classes.size() > 1
+                                        && each.is("Inheritance")
+                                        && !Attribute.constants(each).stream().allMatch("SINGLE_TABLE"::equals)))
+                || attributes(entity)
+                        .anyMatch(each -> !each.isCollection()
+                                && each.annotation("JoinTable").isPresent());
+        return hasFurtherTable
+                ? because("the further tables of " + entity.name(), "use a native query with FOR UPDATE")
+                : Optional.empty();
+    }
+
+    /** Spring Data joins an association for a nested property, for an order by one, and for a projection. */
+    private boolean derivesPlainQuery(Member method, Entity entity) {
+        String[] parts = method.method().name().split("(?:OrderBy|By|And|Or|Asc|Desc)(?=\\p{Lu})", -1);
+        String result = new TypeScope(graph.module(), method)
+                .result(method.method())
+                .content()
+                .name();
+        boolean projects = !graph.mayBe(result, entity.className())
+                && attributes(entity)
+                        .filter(Attribute::isAssociation)
+                        .map(Attribute::name)
+                        .anyMatch(name -> graph.module().field(result, name).isPresent()
+                                || !graph.declared(result, "get" + Names.capitalize(name))
+                                        .isEmpty());
+        return !parts[0].contains("Distinct")
+                && !projects
+                && Stream.of(parts).skip(1).noneMatch(part -> isNested(part, entity));
+    }
+
+    /** The longest attribute wins, so {@code CustomerId} joins nothing if the entity has a {@code customerId}. */
+    private boolean isNested(String property, Entity entity) {
+        return attributes(entity)
+                .filter(each -> property.startsWith(Names.capitalize(each.name())))
+                .max(Comparator.comparingInt(each -> each.name().length()))
+                .filter(Attribute::isAssociation)
+                .isPresent();
+    }
+
+    private Stream<Attribute> attributes(Entity entity) {
+        return graph.applicationTypes(entity.className())
+                .flatMap(Known::fields)
+                .map(field -> Attribute.of(graph.module(), field));
+    }
+
+    /**
+     * Returns the calls that may configure a query: in its chain, on its variables, and in helpers that make or get it.
+     */
+    private Stream<Mention> settings(TypedBody body, Expression call) {
+        BodySyntax syntax = body.syntax();
+        List<Expression.Call> steps = new ArrayList<>();
+        Worklist<Expression> queries = Worklist.byIdentity(call, each -> each);
+        for (Expression query : queries) {
+            List<Expression.Call> chain = Trees.chain(query);
+            steps.addAll(chain);
+            // Before createQuery stands the entity manager, whose other queries do not matter.
+            if (chain.stream().noneMatch(step -> EntityLocking.takesQuery(step.name()))) {
+                Expression root = Trees.root(query);
+                syntax.sources().of(root).forEach(queries::add);
+                syntax.usesOf(root)
+                        .forEach(use -> syntax.calledOn(use)
+                                .map(syntax::lastOfChain)
+                                .or(() -> syntax.consumer(use))
+                                .ifPresent(queries::add));
+            }
+        }
+        Set<Member> helpers = Worklist.closure(
+                steps.stream()
+                        .flatMap(step -> body.targetsWithBody(step).stream())
+                        .toList(),
+                helper -> calls(helper).flatMap(each -> graph.body(helper).targetsWithBody(each).stream()));
+        return Stream.concat(
+                steps.stream().map(step -> new Mention(body.member(), step)),
+                helpers.stream().flatMap(helper -> calls(helper).map(step -> new Mention(helper, step))));
+    }
+
+    private Stream<Expression.Call> calls(Member member) {
+        return graph.body(member).syntax().calls().stream();
+    }
+
+    private boolean changesLock(Mention step) {
+        Expression.Call call = (Expression.Call) step.at();
+        if (call.name().equals("setHint")) {
+            return call.arguments().stream().limit(1).noneMatch(name -> keepsLock(name, step.member()));
+        }
+        // A further argument of setLockMode is an alias, which may be that of another entity.
+        return EntityLocking.changesLock(call.name())
+                && !(LockedQueries.setsLock(call) && call.arguments().size() == 1);
+    }
+
+    private boolean keepsLock(Expression hint, Member member) {
+        List<String> names = graph.module().strings(hint, member.in());
+        return (names.isEmpty() ? List.of(Trees.nameOf(hint)) : names).stream().allMatch(EntityLocking::keepsLock);
+    }
+
+    private static Optional<String> because(String cause, String remedy) {
+        return Optional.of(
+                "may compare the job's row before Hibernate locks it, because of " + cause + " (" + remedy + ")");
+    }
+}

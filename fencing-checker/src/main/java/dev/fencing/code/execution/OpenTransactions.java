@@ -1,0 +1,83 @@
+package dev.fencing.code.execution;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.tree.Expression;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Tells from annotations and templates whether a transaction, and so a persistence context, is open around some code.
+ */
+public record OpenTransactions(CallGraph graph) {
+
+    /** Whether two expressions of a member always run in one transaction. */
+    public boolean isShared(Member member, Expression one, Expression other) {
+        return templates(member, one)
+                        .findFirst()
+                        .map(callback -> callback.span().contains(other.span()))
+                        .orElse(false)
+                || isAlwaysOpen(member);
+    }
+
+    /**
+     * Whether some code may run in a transaction that flushes. A read-only method that joins such a one flushes too.
+     */
+    public boolean mayFlush(Member member, Expression code) {
+        Worklist<Mention> places = Worklist.byIdentity(new Mention(member, code), Mention::at);
+        for (Mention place : places) {
+            if (templates(place.member(), place.at()).findAny().isPresent()
+                    || declared(place.member())
+                            .filter(each -> !each.isReadOnly())
+                            .isPresent()
+                    || graph.body(place.member()).syntax().calls().stream()
+                            .anyMatch(call -> call.name().equals("commit"))) {
+                return true;
+            } else if (joinsCaller(place.member())) {
+                graph.callers(place.member()).forEach(site -> places.add(new Mention(site.caller(), site.call())));
+            }
+        }
+        return false;
+    }
+
+    /** Whether a method runs in the transaction of its caller, if that has one. */
+    public boolean joinsCaller(Member member) {
+        return Placements.of(graph).of(member).contains(Placements.Placement.INLINE);
+    }
+
+    private boolean isAlwaysOpen(Member member) {
+        Worklist<Member> pending = Worklist.of(List.of(member));
+        for (Member next : pending) {
+            if (declared(next).isPresent()) {
+                continue;
+            } else if (!joinsCaller(next) || graph.callers(next).isEmpty()) {
+                return false;
+            }
+            graph.callers(next).stream()
+                    .filter(site ->
+                            templates(site.caller(), site.call()).findAny().isEmpty())
+                    .forEach(site -> pending.add(site.caller()));
+        }
+        return true;
+    }
+
+    private Optional<DeclaredTransactions.Declared> declared(Member member) {
+        return new DeclaredTransactions(graph).of(member).filter(DeclaredTransactions.Declared::opens);
+    }
+
+    private Stream<Expression> templates(Member member, Expression code) {
+        TypedBody body = graph.body(member);
+        return body.syntax()
+                .enclosingClosures(code)
+                .filter(closure -> body.syntax()
+                        .consumer(closure)
+                        .filter(call -> Transactions.bindsToThread(body.owner(call), call.name())
+                                || Transactions.passesHandle(call.name()))
+                        .isPresent());
+    }
+}
