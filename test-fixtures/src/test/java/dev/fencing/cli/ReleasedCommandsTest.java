@@ -53,7 +53,7 @@ final class ReleasedCommandsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SEVENTH", "EIGHTH", "NINTH"})
+    @EnumSource(names = {"SEVENTH", "EIGHTH", "NINTH", "TENTH"})
     void aBaselineOfStoredStatementsAndUnexplainedCallsStillAcceptsThem(Release release, @TempDir Path folder)
             throws IOException {
         FileSystemUtils.copyRecursively(release.file("indirect"), folder);

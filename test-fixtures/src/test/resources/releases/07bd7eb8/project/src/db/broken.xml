@@ -1,0 +1,3 @@
+<databaseChangeLog>
+  <changeSet id="1" author="team">
+</databaseChangeLog>
