@@ -21,6 +21,7 @@ import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
 import dev.fencing.code.commit.CheckedWrites;
 import dev.fencing.code.commit.TransactionModel;
+import dev.fencing.code.commit.WorkerFaults;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.models.mapping.Entities;
@@ -108,6 +109,7 @@ public final class JavaChecker {
     private final JobStartCheck jobStarts;
     private final ClaimEntityCheck claimEntities;
     private final WorkerCallCheck workerCalls;
+    private final WorkerFaults workerFaults;
     private final LockedQueryCheck lockedQueries;
     private final UnreadCodeCheck unreadCode;
     private final RequestAdvice requestAdvice;
@@ -215,6 +217,7 @@ public final class JavaChecker {
                 new HeldEntities(module, analyses.heldRows(), queries));
         this.lockedQueries = new LockedQueryCheck(declaredSql, queries);
         this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries);
+        this.workerFaults = analyses.faults();
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
         this.today = today;
         this.suppressions = suppressions;
@@ -318,6 +321,12 @@ public final class JavaChecker {
                 .forEach(call -> local.findings().withdraw(Rule.UnverifiableSql, call));
         jobStarts.check(file, local.findings());
         workerCalls.check(file, local.findings());
+        for (Member member : orm.graph().members(file)) {
+            workerFaults
+                    .in(member)
+                    .forEach(each -> local.findings()
+                            .add(member, each.rule(), each.at().span(), each.table(), each.message(), each.fix()));
+        }
         CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
         return Results.map(
                 CodeSummaries.of(orm.graph())

@@ -4,6 +4,7 @@ import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.HeldRows;
 import dev.fencing.code.commit.LockProofs;
 import dev.fencing.code.commit.TransactionModel;
+import dev.fencing.code.commit.WorkerFaults;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.rule.check.UpdateCountRules;
@@ -15,7 +16,12 @@ import java.util.Map;
 import java.util.Set;
 
 /** The analyses of a program's methods that do not depend on its protocols, so that a second pass can reuse them. */
-record MethodAnalyses(MethodSummaries summaries, TransactionModel transactions, HeldRows heldRows, LockProofs locks) {
+record MethodAnalyses(
+        MethodSummaries summaries,
+        TransactionModel transactions,
+        HeldRows heldRows,
+        LockProofs locks,
+        WorkerFaults faults) {
 
     private record LastCheck(Map<List<Object>, MethodAnalyses> analyses) {}
 
@@ -40,6 +46,11 @@ record MethodAnalyses(MethodSummaries summaries, TransactionModel transactions, 
                 sql::of);
         TransactionModel transactions = new TransactionModel(tables, entities, summaries, sql);
         HeldRows heldRows = new HeldRows(transactions);
-        return new MethodAnalyses(summaries, transactions, heldRows, new LockProofs(transactions, heldRows));
+        return new MethodAnalyses(
+                summaries,
+                transactions,
+                heldRows,
+                new LockProofs(transactions, heldRows),
+                new WorkerFaults(transactions, tables));
     }
 }

@@ -23,13 +23,13 @@ class Others {
     void reapSeen() {
         String expired = "SELECT id, lease_epoch FROM mails WHERE status = 'claimed' AND lease_expires_at < now()";
         for (Seen seen : jdbc.query(expired, (row, number) -> new Seen(row.getLong(1), row.getLong(2)))) {
-            jdbc.update("UPDATE mails SET status = 'pending' WHERE id = ? AND status = 'claimed' AND lease_epoch = ?", seen.id(), seen.epoch());
-
             // expect: EpochNotFromClaim
             jdbc.update("UPDATE mails SET status = 'pending' WHERE id = ? AND lease_epoch = ?", seen.id(), seen.epoch());
 
             // expect: EpochNotFromClaim
             jdbc.update("UPDATE mails SET status = 'pending' WHERE id = ? AND status = 'claimed' AND lease_epoch = ?", 7, seen.epoch());
+
+            jdbc.update("UPDATE mails SET status = 'pending' WHERE id = ? AND status = 'claimed' AND lease_epoch = ?", seen.id(), seen.epoch());
         }
     }
 

@@ -76,7 +76,9 @@ class ByKey {
 
     static class WrongUntestedCheck extends Worker {
         @Transactional public void run(Job job) {
+            // expect: FencedResultIgnored
             queue.holds(job);
+
             // expect: UnfencedAcknowledgement
             jdbc.update("UPDATE jobs SET steps = steps + 1 WHERE id = ?", job.id());
         }

@@ -27,7 +27,9 @@ class Callers {
             for (Job job : claim()) {
                 store.checked(job);
                 store.forgotten(job);
+                // expect: FencedResultIgnored
                 store.returnsFalse(job);
+
                 store.callsItself(job);
                 tx.executeWithoutResult(status -> store.needsTransaction(job));
                 // expect: UnfencedWrite

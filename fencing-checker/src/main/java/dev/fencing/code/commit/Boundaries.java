@@ -171,6 +171,7 @@ record Boundaries(Interpreter run) {
                 joins
                         ? scope
                         : scope.on(connection, propagation == Propagation.NESTED ? ConnectionId.UNKNOWN : connection));
+        boolean followsCommit = joins && run.model.afterCommit().covers(frame.member(), at);
         boolean isSeparate = !joins && entry.on(scope.thread()).isPresent();
         return around(
                 inner,
@@ -178,6 +179,9 @@ record Boundaries(Interpreter run) {
                 Tracked.on(connection),
                 code,
                 (state, thrown) -> {
+                    if (followsCommit) {
+                        run.mayCommit(state, Gap.AFTER_COMMIT);
+                    }
                     if (isSeparate
                             && thrown.isEmpty()
                             && state.on(connection)
@@ -187,7 +191,7 @@ record Boundaries(Interpreter run) {
                         run.goal.flaw(Gap.separateCheck(name));
                     }
                     return thrown.filter(rollsBack).isPresent()
-                            ? state.with(connection, Optional.empty())
+                            ? state.rolledBack(connection)
                             : run.commit(
                                     state,
                                     connection,
@@ -224,7 +228,7 @@ record Boundaries(Interpreter run) {
                 code,
                 (state, thrown) -> run.mayCommit(
                         thrown.isPresent() && rollsBack
-                                ? state.with(connection, Optional.empty())
+                                ? state.rolledBack(connection)
                                 : run.commit(
                                         state,
                                         connection,

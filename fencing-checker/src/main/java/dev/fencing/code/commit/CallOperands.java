@@ -22,6 +22,7 @@ final class CallOperands implements Goal {
     private final Map<Span, Boolean> mixing = new HashMap<>();
     private final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
     private boolean isComplete;
+    private boolean breaksPairing;
 
     CallOperands(TransactionModel model, Function<Member, Set<ClaimKeys.Pairing>> ofCallee) {
         this.model = model;
@@ -34,6 +35,10 @@ final class CallOperands implements Goal {
 
     boolean mayMix(Expression call) {
         return !isComplete || mixing.getOrDefault(call.span(), true);
+    }
+
+    boolean keepsPairings() {
+        return isComplete && !breaksPairing;
     }
 
     boolean mayMixAnywhere() {
@@ -58,7 +63,7 @@ final class CallOperands implements Goal {
     @Override
     public void called(SourceCalls.Invocation call, ClaimKeys keys) {
         TypedBody body = call.body();
-        boolean mixes = Tracked.from(call.operands()).claims().size() > 1;
+        boolean mixes = false;
         for (Member callee : model.targets(body, call.call())) {
             mixes |= !ofCallee.apply(callee).stream()
                     .allMatch(each -> keys.holds(each, call.receiver(), call.arguments()));
@@ -68,6 +73,8 @@ final class CallOperands implements Goal {
         for (Member callee : model.indirectCallees(body, call.call())) {
             mixes |= !ofCallee.apply(callee).stream().allMatch(each -> keys.holds(each, task, call.arguments()));
         }
-        mixing.merge(call.span(), mixes, Boolean::logicalOr);
+        breaksPairing |= mixes;
+        mixing.merge(
+                call.span(), mixes || Tracked.from(call.operands()).claims().size() > 1, Boolean::logicalOr);
     }
 }

@@ -18,10 +18,7 @@ record CheckedClaims(Interpreter run) {
         Set<Set<ClaimId>> claims =
                 sql.stream().map(each -> ofText(call, connection, each, state)).collect(Collectors.toSet());
         long results = sql.stream()
-                .map(each -> List.of(
-                        each.role().returnsRows(),
-                        each.role().check().map(StatementRole.Check::counts),
-                        each.outcome()))
+                .map(each -> List.of(each.role().output(), each.outcome()))
                 .distinct()
                 .count();
         return claims.size() == 1 && results == 1 ? claims.iterator().next() : Set.of();
@@ -43,6 +40,10 @@ record CheckedClaims(Interpreter run) {
                     "does not select one job by its key ("
                             + String.join(", ", check.table().keyColumns())
                             + "), and a claim may give several jobs the same ticket");
+        }
+        if (!check.table().hasTicket()
+                && !run.model.claimMethods().mayAlwaysClaim(check.table(), check.constantKey())) {
+            return flawed(call, "selects its row by a constant that is not known to be the key of the claim");
         }
         Set<ClaimId> claims = new HashSet<>(epoch.claims());
         for (Map.Entry<String, StatementRole.Bind> each : check.key().entrySet()) {

@@ -153,7 +153,9 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     /** Returns the step that is missing from the proof of some writes. */
     public Gap fault(Member member, Expression code, FencedTable table) {
-        if (!model.has(member, Effect.CHECKS) || member.isCompiled() || !member.hasBody()) {
+        if ((!model.has(member, Effect.CHECKS) && !claimsInTransaction(member))
+                || member.isCompiled()
+                || !member.hasBody()) {
             return Gap.NO_CHECK;
         }
         WriteProof proof = proof(member);
@@ -168,6 +170,9 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 .flatMap(site -> Optional.ofNullable(proof.faults.get(site)).stream())
                 .findFirst()
                 .orElse(Gap.UNFOLLOWED);
+        if (!model.has(member, Effect.CHECKS)) {
+            return fault.equals(Gap.NOT_WON) ? fault : Gap.NO_CHECK;
+        }
         return List.of(Gap.NO_TRANSACTION, Gap.OTHER_CONNECTION, Gap.OTHER_JOB, Gap.LOCK_LOST, Gap.CALLBACK)
                         .contains(fault)
                 ? fault

@@ -20,9 +20,14 @@ record ClaimId(int origin, boolean many) {
     /** The lock that {@link LockProofs} follows. */
     static final ClaimId LOCK = new ClaimId(-3, false);
 
+    /**
+     * The jobs that a query has seen. A check is trusted to be that of such a job, but a claim may have won another.
+     */
+    static final ClaimId CANDIDATES = new ClaimId(-4, false);
+
     /** Stands for all rows that share one ticket; see {@link ClaimKeys}. */
     static ClaimId ofBatch(int number) {
-        return new ClaimId(-4 - number, false);
+        return new ClaimId(-5 - number, false);
     }
 
     /** Returns some claims as they are called once their place has given a new one. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the proof knows about all claims of a program together. */
 final class ClaimMethods {
@@ -27,6 +28,7 @@ final class ClaimMethods {
     private final Set<Member> claiming;
     private final Map<Member, Boolean> first = new HashMap<>();
     private final Map<ClaimTable, Boolean> single = new HashMap<>();
+    private @Nullable List<StatementRole> statements;
 
     ClaimMethods(TransactionModel model) {
         this.model = model;
@@ -43,6 +45,10 @@ final class ClaimMethods {
         return claiming.contains(member);
     }
 
+    Set<Member> withCallers() {
+        return claiming;
+    }
+
     /** Whether the claim to which a method leads is the only one that the method and its callers have. */
     boolean isFirstClaim(Member member) {
         return first.computeIfAbsent(
@@ -51,40 +57,77 @@ final class ClaimMethods {
 
     /** The same for the method alone. The ticket that a claim method is given is that of its own claim. */
     boolean hasOneClaim(Member member) {
-        Callee callee = model.callee(member);
-        TypedBody body = graph.body(member);
-        boolean isGivenClaim = (!callee.epochs().isEmpty() && !model.claims(member))
-                || model.types.holdsClaims(StaticType.of(member.className()))
-                || member.method().parameters().stream().anyMatch(each -> model.types.holdsClaims(body.typeOf(each)))
-                || body.syntax().expressions().stream()
-                        .anyMatch(each ->
-                                body.types().ownField(each).isPresent() && model.types.holdsClaims(body.type(each)));
-        return !isGivenClaim
+        return !isGivenClaim(member)
                 && model.links().from(member).stream()
                                 .filter(link -> claiming.contains(link.callee()))
                                 .map(link -> link.call().span())
                                 .distinct()
                                 .count()
-                        < 2;
+                        < 2
+                && !hasClaimInField(member);
+    }
+
+    boolean isGivenClaim(Member member) {
+        Callee callee = model.callee(member);
+        TypedBody body = graph.body(member);
+        return (!callee.epochs().isEmpty() && !model.claims(member))
+                || model.types.holdsClaims(StaticType.of(member.className()))
+                || member.method().parameters().stream().anyMatch(each -> model.types.holdsClaims(body.typeOf(each)));
+    }
+
+    private boolean hasClaimInField(Member member) {
+        TypedBody body = graph.body(member);
+        return body.syntax().expressions().stream()
+                .anyMatch(each -> body.types().ownField(each).isPresent() && model.types.holdsClaims(body.type(each)));
     }
 
     /** Whether the claims of a table are in view, and none of them stores one ticket in several rows. */
     boolean giveEachRowItsTicket(ClaimTable table) {
         return single.computeIfAbsent(table, key -> {
-            Set<Member> below = Worklist.closure(
-                    methods, next -> model.callees(next).filter(each -> model.has(each, Effect.DATABASE)));
-            List<StatementRole> roles = below.stream()
-                    .flatMap(each -> model.statementsIn(each).stream())
-                    .toList();
-            List<StatementRole.RowWrite> writes = roles.stream()
-                    .flatMap(each -> each.rowWrite().stream())
-                    .filter(each -> model.sql.tableOf(each.table()).equals(model.sql.tableOf(table)))
-                    .toList();
+            List<StatementRole> roles = statements();
+            List<StatementRole.RowWrite> writes = writesOf(table);
             return !writes.isEmpty()
                     && claiming.stream().noneMatch(this::mayReuseTicket)
                     && !roles.contains(StatementRole.UNKNOWN)
                     && writes.stream().noneMatch(StatementRole.RowWrite::sharesEpoch);
         });
+    }
+
+    /**
+     * Whether a check may select its row by these constants, because a claim has them too. A claim that takes a
+     * parameter is assumed to be given the name of its lock.
+     */
+    boolean mayAlwaysClaim(ClaimTable table, Set<String> constants) {
+        if (constants.isEmpty()) {
+            return true;
+        }
+        List<StatementRole.RowWrite> writes = writesOf(table);
+        boolean isName = constants.stream().noneMatch(each -> each.matches("'\\d+"));
+        return writes.isEmpty()
+                || writes.stream()
+                        .anyMatch(each -> each.keyValues().containsAll(constants)
+                                || (isName && (each.inserts() || !each.key().isEmpty())));
+    }
+
+    private List<StatementRole.RowWrite> writesOf(ClaimTable table) {
+        return statements().stream()
+                .flatMap(each -> each.rowWrite().stream())
+                .filter(each -> model.sql.tableOf(each.table()).equals(model.sql.tableOf(table)))
+                .toList();
+    }
+
+    /** Returns the statements of the claim methods and their callees. */
+    private List<StatementRole> statements() {
+        if (statements == null) {
+            statements =
+                    Worklist.closure(
+                                    methods,
+                                    next -> model.callees(next).filter(each -> model.has(each, Effect.DATABASE)))
+                            .stream()
+                            .flatMap(each -> model.statementsIn(each).stream())
+                            .toList();
+        }
+        return statements;
     }
 
     private boolean mayReuseTicket(Member member) {

@@ -2,6 +2,7 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.dataflow.EpochFields;
+import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
@@ -69,13 +70,14 @@ final class ClaimTypes {
         return counts.getOrDefault(type, count);
     }
 
-    /** Whether an expression reads a field that is marked as the epoch, or mapped to its column. */
+    /** Whether an expression reads an epoch. Only the fields count whose origin {@link EpochObjects} follows. */
     boolean readsEpoch(TypedBody body, Expression access) {
         return body.types()
                 .property(access, body.types().owners(access).stream())
-                .filter(field ->
-                        module.names(field.in().file()).has(field.field().annotations(), "FencingEpoch")
-                                || EpochTypes.of(module).isEpochColumn(field.field()))
+                .filter(field -> body.types().owners(access).stream()
+                        .anyMatch(owner -> new EpochObjects(module)
+                                .epochFields(owner)
+                                .contains(field.field().name())))
                 .isPresent();
     }
 

@@ -83,8 +83,7 @@ record ConnectionCalls(Interpreter run) {
         Optional<Transaction> next = open.filter(
                         each -> each.manual() && Set.of("commit", "rollback").contains(call.name()))
                 .map(any -> Transaction.begin(true));
-        State rest =
-                open.isPresent() && call.name().equals("rollback") ? state.with(connection, Optional.empty()) : state;
+        State rest = open.isPresent() && call.name().equals("rollback") ? state.rolledBack(connection) : state;
         if (isKnown && call.name().equals("close")) {
             return closed(rest, connection, fault);
         }

@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.check.StatementRole;
@@ -43,7 +44,7 @@ record DatabaseCalls(Interpreter run) {
                                 change.span(),
                                 context,
                                 sites,
-                                Tracked.from(operands).claims(),
+                                Tracked.from(operands),
                                 List.of()),
                         state);
     }
@@ -132,12 +133,31 @@ record DatabaseCalls(Interpreter run) {
     }
 
     private static ConnectionId connection(SourceCalls.Invocation call, boolean joinsThread) {
-        if (StatementApis.runsLater(call.name()) && call.targets().isEmpty()) {
+        if ((StatementApis.runsLater(call.name()) || isLeftUnexecuted(call))
+                && call.targets().isEmpty()) {
             return ConnectionId.UNKNOWN;
         }
         return call.receiver()
                 .connection()
                 .or(joinsThread ? call.frame().scope().thread() : ConnectionId.UNKNOWN);
+    }
+
+    /** Whoever is given the description of a query's rows runs that query, at any time. */
+    private static boolean isLeftUnexecuted(SourceCalls.Invocation call) {
+        BodySyntax syntax = call.frame().syntax();
+        if (syntax.chain(call.call())
+                        .noneMatch(each -> StatementApis.describesRows(
+                                call.body().type(each).name(), call.name()))
+                || call.closures()
+                        .anyMatch(each -> each.parameters() == 1 && call.name().equals("query"))) {
+            return false;
+        }
+        return syntax.calledOn(call.call()).isEmpty()
+                && syntax.initialized(call.call())
+                        .filter(local -> syntax.uses(local).stream()
+                                .allMatch(use -> syntax.calledOn(use).isPresent()
+                                        && syntax.function(use).equals(syntax.function(local))))
+                        .isEmpty();
     }
 
     /** Sends a statement. {@code answer} gives the result of a claim check that has, or has not, found its row. */
@@ -164,7 +184,7 @@ record DatabaseCalls(Interpreter run) {
                 call.span(),
                 isLate ? frame.scope().context() : connection,
                 sites,
-                value.claims(),
+                value,
                 roles);
         State state = commits.apply(run.goal.execute(execution, commits.apply(entry)));
         // After a deadlock, MySQL has rolled back and released the locks, and takes further statements.
@@ -176,16 +196,35 @@ record DatabaseCalls(Interpreter run) {
         if (claims.isEmpty()) {
             return run.ownClaims.isClaim(statement, state)
                     ? run.ownClaims.send(statement, state.giving(result), answer)
-                    : List.of(run.goal.answered(statement, claims, run.identities.loaded(call, state.giving(result))));
+                    : List.of(run.goal.answered(
+                            statement,
+                            claims,
+                            run.identities.loaded(
+                                    call,
+                                    state.giving(
+                                            result.asCandidate(result.claims().isEmpty()
+                                                    && (roles.stream().anyMatch(StatementRole::readsClaims)
+                                                            || run.model
+                                                                    .sql
+                                                                    .jobTableOf(type.content()
+                                                                            .name())
+                                                                    .isPresent()))))));
         }
-        State found = state.update(connection, each -> each.check(claims));
+        State found = state.update(
+                connection,
+                each -> each.check(
+                        run.goal.countsClaims() ? ClaimId.union(claims, Set.of(ClaimId.CANDIDATES)) : claims));
         List<State.Result> results = new ArrayList<>();
         answer.apply(found, true)
                 .forEach(each -> results.add(run.goal.answered(
                         statement, claims, each.with(result.is(each.value().constant())))));
         answer.apply(state, false)
                 .forEach(each -> results.add(run.goal.answered(
-                        statement, Set.of(), each.with(result.is(each.value().constant())))));
+                        statement,
+                        Set.of(),
+                        run.goal
+                                .missed(statement, claims, each)
+                                .giving(result.is(each.value().constant())))));
         return results;
     }
 }

@@ -4,47 +4,52 @@ import dev.fencing.code.execution.Passage;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Span;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
- * Finds the parameters through which a method that claims a job may get the results of an earlier claim. Its new claim
- * does not cover those. {@link CallOperands} cannot show this, because the path of a write begins at its claim.
+ * Finds the parameters through which a method that gets a claim by itself may be given the values of another job: the
+ * results of an earlier claim, or candidates. Its own claim does not cover those. {@link CallOperands} cannot show
+ * this, because the path of a write begins at its claim.
  */
 final class EarlierValues {
 
+    private record Argument(Span call, int position) {}
+
     private final TransactionModel model;
-    private final Map<Member, Optional<Map<Span, Set<Integer>>>> passed = new HashMap<>();
+    private final Map<Member, Optional<Map<Argument, Tracked>>> passed = new HashMap<>();
 
     EarlierValues(TransactionModel model) {
         this.model = model;
     }
 
-    boolean mayBePassed(Member method, int position) {
-        return model.claimMethods().areReachedFrom(method)
-                && model.links().to(method).stream()
-                        .filter(link -> !link.caller().isCompiled())
-                        .anyMatch(link -> passedBy(link.caller())
-                                .map(calls -> calls.getOrDefault(link.call().span(), Set.of())
-                                        .contains(position))
-                                .orElse(true));
+    /** Returns the value of a parameter whose type holds no claim. */
+    Tracked of(Member method, int position) {
+        if (!model.claimMethods().areReachedFrom(method)
+                && !(model.has(method, Effect.READS_CONTEXT)
+                        && !model.claimMethods().isGivenClaim(method))) {
+            return Tracked.INPUT;
+        }
+        return model.links().to(method).stream()
+                .filter(link -> !link.caller().isCompiled())
+                .map(link -> passedBy(link.caller())
+                        .map(all -> all.getOrDefault(new Argument(link.call().span(), position), Tracked.INPUT))
+                        .orElseGet(Tracked.INPUT::ofEarlierJob))
+                .reduce(Tracked.INPUT, Tracked::join);
     }
 
-    /** Returns the positions of the arguments that depend on a claim, for each call; nothing past the budget. */
-    private Optional<Map<Span, Set<Integer>>> passedBy(Member caller) {
-        Map<Span, Set<Integer>> calls = new HashMap<>();
-        if (passed.putIfAbsent(caller, Optional.of(calls)) == null
+    /** Returns nothing past the budget. */
+    private Optional<Map<Argument, Tracked>> passedBy(Member caller) {
+        Map<Argument, Tracked> all = new HashMap<>();
+        if (passed.putIfAbsent(caller, Optional.of(all)) == null
                 && caller.hasBody()
-                && !Interpreter.run(model, new Arguments(calls), caller, Passage.NEVER)) {
+                && !Interpreter.run(model, new Arguments(all), caller, Passage.NEVER)) {
             passed.put(caller, Optional.empty());
         }
         return passed.getOrDefault(caller, Optional.empty());
     }
 
-    private record Arguments(Map<Span, Set<Integer>> calls) implements Goal {
+    private record Arguments(Map<Argument, Tracked> all) implements Goal {
 
         @Override
         public boolean followsDatabase() {
@@ -54,10 +59,14 @@ final class EarlierValues {
         /** The key or the worker's name with which an earlier claim was made is no result of it. */
         @Override
         public void called(SourceCalls.Invocation call, ClaimKeys keys) {
-            IntStream.range(0, call.arguments().size())
-                    .filter(i -> !call.arguments().get(i).claims().isEmpty()
-                            && !keys.isOnlyArgument(call.arguments().get(i)))
-                    .forEach(calls.computeIfAbsent(call.span(), key -> new HashSet<>())::add);
+            for (int i = 0; i < call.arguments().size(); i++) {
+                Tracked value = call.arguments().get(i);
+                Tracked input = Tracked.INPUT.asCandidate(value.has(Tracked.Taint.CANDIDATE));
+                all.merge(
+                        new Argument(call.span(), i),
+                        value.claims().isEmpty() || keys.isOnlyArgument(value) ? input : input.ofEarlierJob(),
+                        Tracked::join);
+            }
         }
     }
 }

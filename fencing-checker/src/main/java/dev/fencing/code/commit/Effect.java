@@ -8,6 +8,12 @@ enum Effect {
     CHECKS,
     /** It runs a write that has its claim check in the same statement. */
     CHECKS_IN_WRITE,
+    /** It queries a claim table. */
+    READS_JOBS,
+    /** It may add a job to a claim table. */
+    ENQUEUES,
+    /** It takes a claim from a thread-local variable. */
+    READS_CONTEXT,
     /** It passes a claim to a method whose body or SQL javac does not see. */
     UNSEEN,
     /** It throws a checked exception that it does not declare. */

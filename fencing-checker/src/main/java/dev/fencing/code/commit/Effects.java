@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Effect}s of a method and of all that it calls. Only those about checks need its SQL. */
 final class Effects {
@@ -23,17 +24,39 @@ final class Effects {
     private final TransactionModel model;
     private final Summary ofCalls = new Summary(this::ofCalls);
     private final Summary ofStatements = new Summary(this::ofStatements);
+    private @Nullable Set<Member> aboveChecks;
 
     Effects(TransactionModel model) {
         this.model = model;
     }
 
     boolean has(Member member, Effect effect) {
-        Summary summary = switch (effect) {
-            case DATABASE, SNEAKS -> ofCalls;
-            case CHECKS, CHECKS_IN_WRITE, UNSEEN -> ofStatements;
+        return summary(effect).withCallees.get(member).contains(effect);
+    }
+
+    boolean hasItself(Member member, Effect effect) {
+        return summary(effect).own(member).contains(effect);
+    }
+
+    /**
+     * Whether a method has {@link Effect#CHECKS}. The search starts at the checks, which is cheaper if all methods are
+     * asked.
+     */
+    boolean reachesCheck(Member member) {
+        if (aboveChecks == null) {
+            aboveChecks = model.links()
+                    .above(model.graph
+                            .members()
+                            .filter(each -> model.sql.mayNameClaimTable(each) && hasItself(each, Effect.CHECKS)));
+        }
+        return aboveChecks.contains(member);
+    }
+
+    private Summary summary(Effect effect) {
+        return switch (effect) {
+            case DATABASE, SNEAKS, READS_CONTEXT -> ofCalls;
+            case CHECKS, CHECKS_IN_WRITE, READS_JOBS, ENQUEUES, UNSEEN -> ofStatements;
         };
-        return summary.withCallees.get(member).contains(effect);
     }
 
     /** Whether a method itself sends a write that has a claim check in its condition. */
@@ -52,6 +75,10 @@ final class Effects {
                 found.add(Effect.DATABASE);
             } else if (PlainCalls.throwsSneakily(call.name())) {
                 found.add(Effect.SNEAKS);
+            } else if (call.arguments().isEmpty()
+                    && PlainCalls.readsThreadContext(body.owner(call), call.name())
+                    && model.types.holdsClaims(body.type(call))) {
+                found.add(Effect.READS_CONTEXT);
             }
         }
         if (!model.checkedIn(member).stream()
@@ -70,12 +97,35 @@ final class Effects {
                 found.add(Effect.CHECKS);
             } else if (role.checkedTable().isPresent()) {
                 found.add(Effect.CHECKS_IN_WRITE);
+            } else if (role.readsClaims()) {
+                found.add(Effect.READS_JOBS);
+            } else if (role.enqueues()) {
+                found.add(Effect.ENQUEUES);
+            }
+        }
+        TypedBody body = model.graph.body(member);
+        for (Expression.Call call : body.syntax().calls()) {
+            if (model.sql.savesJob(body, call)) {
+                found.add(Effect.ENQUEUES);
+            } else if (passesCheckedWrite(body, call)) {
+                found.add(Effect.CHECKS_IN_WRITE);
             }
         }
         if (View.of(model.module()) == View.ONE_MODULE && statements.isEmpty() && isUnseen(member)) {
             found.add(Effect.UNSEEN);
         }
         return found;
+    }
+
+    private boolean passesCheckedWrite(TypedBody body, Expression.Call call) {
+        return !body.member().isCompiled()
+                && model.sql.mayNameClaimTable(body.member())
+                && call.arguments().stream()
+                        .anyMatch(each -> each instanceof Expression.Concatenation
+                                || Names.isTextType(body.type(each).name()))
+                && body.targetsWithBody(call).stream().anyMatch(each -> has(each, Effect.DATABASE))
+                && model.sql.passedTo(body.member(), call.span()).stream()
+                        .anyMatch(role -> role.checkedTable().isPresent());
     }
 
     private boolean isUnseen(Member member) {

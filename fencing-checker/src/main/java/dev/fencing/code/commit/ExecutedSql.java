@@ -7,10 +7,12 @@ import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.entity.LateLocks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.locks.LockedValues;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.models.orm.LockedQueries;
@@ -181,6 +183,15 @@ final class ExecutedSql {
                 .findFirst();
     }
 
+    /** Whether a library generates an insert into a claim table for a call, if the object that it is given is new. */
+    boolean savesJob(TypedBody body, Expression.Call call) {
+        return (ManagedEntities.onlyInserts(call.name()) || ManagedEntities.insertsOrUpdates(call.name()))
+                && call.arguments().size() == 1
+                && jobTableOf(body.type(call.arguments().get(0)).content().name())
+                        .isPresent()
+                && isStatement(body, call);
+    }
+
     /** Whether a value is the entity of a job, or has one in a field. */
     boolean mayLeadToJob(StaticType type) {
         return jobTableOf(type.content().name()).isPresent()
@@ -210,7 +221,7 @@ final class ExecutedSql {
     }
 
     /** Returns the roles of the SQL strings among the arguments of a call. */
-    private List<StatementRole> passedTo(Member member, Span call) {
+    List<StatementRole> passedTo(Member member, Span call) {
         return body(member).uses().entrySet().stream()
                 .filter(each -> call.contains(each.getKey()))
                 .flatMap(each -> each.getValue().stream())
@@ -362,11 +373,6 @@ final class ExecutedSql {
                 || annotations(method).anyMatch(StatementApis::isOfMapper);
     }
 
-    boolean isDeclaredAsQuery(Member method) {
-        return annotations(method).anyMatch(StatementApis::declaresQuery)
-                && annotations(method).noneMatch(each -> each.endsWith(".Modifying"));
-    }
-
     boolean isRepository(String type) {
         List<String> types = module.withSupertypes(type);
         return types.stream().anyMatch(StatementApis::isRepository)
@@ -405,15 +411,16 @@ final class ExecutedSql {
                             ? new LateLocks(graph).inMethod(written, method)
                             : written;
                     return new Sql(
-                            isCached && role.isQuery()
-                                    ? role.withoutCheck(Optional.of(
-                                            "may be answered from the mapper's cache, or has a text that is not known"))
+                            isCached && role.output().hasRows()
+                                    ? role.withoutCheck(
+                                            Optional.of(
+                                                    "may be answered from the mapper's cache, is not declared as a query, or has a text that is not known"))
                                     : role,
                             Operation.Outcome.COUNT,
                             (parameter, call, state) -> each.use()
                                     .bound(parameter.name(), parameter.ordinal(), Placeholders.in(each.text()))
                                     .flatMap(bound -> argument(method, parameter, bound, call)),
-                            role.isQuery() && isMapped(method));
+                            role.output().hasRows() && isMapped(method));
                 })
                 .toList();
     }
@@ -434,7 +441,10 @@ final class ExecutedSql {
                         List.of(
                                 method.className(),
                                 method.className() + "." + method.method().name()))
-                || Names.hasAnnotation(method.in().type().annotations(), StatementApis::cachesQueries);
+                || (Names.hasAnnotation(method.in().type().annotations(), StatementApis::cachesQueries)
+                        && method.method().annotations().stream()
+                                .noneMatch(each ->
+                                        Attribute.constants(each, "flushCache").contains("TRUE")));
     }
 
     /** Returns the only text of a method that a library implements, if that is a query in SQL and always runs. */

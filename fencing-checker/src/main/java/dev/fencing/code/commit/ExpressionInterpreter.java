@@ -187,6 +187,7 @@ record ExpressionInterpreter(Interpreter run) {
                             slot,
                             old.with(ClaimId.union(
                                             old.claims(), Tracked.from(stored).claims()))
+                                    .tainted(Tracked.from(stored).taints())
                                     .asExact(exact)
                                     .is(Constant.UNKNOWN));
                 })
@@ -273,8 +274,12 @@ record ExpressionInterpreter(Interpreter run) {
         Set<ClaimId> stored = holdsClaim
                 ? Set.of()
                 : frame.variable(name).map(state::get).map(Tracked::claims).orElse(Set.of());
-        return List.of(
-                result.with(result.value().with(ClaimId.union(result.value().claims(), stored))));
+        return List.of(result.with(result.value()
+                .with(ClaimId.union(result.value().claims(), stored))
+                .tainted(frame.variable(name)
+                        .map(state::get)
+                        .orElse(Tracked.UNKNOWN)
+                        .taints())));
     }
 
     /** Returns a field of an object, or the result of its getter. */
@@ -350,14 +355,18 @@ record ExpressionInterpreter(Interpreter run) {
         Optional<Thrown> known = exception.value().thrown().or(() -> declared.map(Thrown::anyOf));
         if (known.isPresent()) {
             Thrown thrown = known.get();
+            Thrown raised = new Thrown(
+                    thrown.type(),
+                    thrown.exact(),
+                    thrown.source(),
+                    thrown.unchecked() || frame.checked().isEmpty());
             frame.exits()
-                    .raise(
-                            exception.state(),
-                            new Thrown(
-                                    thrown.type(),
-                                    thrown.exact(),
-                                    thrown.source(),
-                                    thrown.unchecked() || frame.checked().isEmpty()));
+                    .add(new Exits.Exit(
+                            Exits.Kind.THROW,
+                            "",
+                            exception.with(Tracked.UNKNOWN
+                                    .tainted(exception.value().taints())
+                                    .holding(raised))));
         } else {
             run.failures.ofUnknownCode(frame, exception.state());
         }

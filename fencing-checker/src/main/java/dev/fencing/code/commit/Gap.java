@@ -35,6 +35,12 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
             "the claim check that has succeeded is not known to be that of the write's own job",
             "Put the job in one variable, and take the key, the epoch and the written values from it. In a batch, check each job in the iteration that writes for it. Collect its values in local variables, because the fields of a bean outlive the job.");
 
+    static final Gap NOT_WON = new Gap(
+            "it uses a job that was seen before the claim, and the claim may not have won that one",
+            "Write only with what the claim returns, or claim each job by its key in the iteration that writes for it.");
+    static final Gap AFTER_COMMIT = new Gap(
+            "it may run after a commit, where Spring joins the finished transaction and rolls nothing back",
+            "Use the propagation REQUIRES_NEW, or check the claim before the write.");
     static final Gap LOCK_LOST = new Gap(
             "the transaction goes on after a failed statement, a commit or a savepoint, which may have released the lock of the claim check",
             "Let the exception end the transaction, or check the claim again before the next write.");
@@ -70,7 +76,7 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
     static Gap ignoredAnnotation(Member method) {
         return new Gap(
                 "Spring may ignore the @Transactional of " + name(method),
-                "Use Spring's own annotation, on a public method. Spring 6 ignores that of javax, and Spring 5 that of Jakarta.");
+                "Use Spring's own annotation, on a public method. Spring 6 ignores that of javax, and Spring 5 that of Jakarta. Neither is inherited from an interface or an overridden method.");
     }
 
     static Gap advised(Member advice, Member method) {

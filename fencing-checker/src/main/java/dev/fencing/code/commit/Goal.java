@@ -28,6 +28,11 @@ interface Goal {
         return false;
     }
 
+    /** Whether a method matters on one path, although it has no such statement. */
+    default boolean needs(Member callee, State state) {
+        return false;
+    }
+
     /** Returns the state after a statement has been sent. */
     default State execute(Execution execution, State state) {
         return state;
@@ -37,6 +42,19 @@ interface Goal {
     default State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
         return result;
     }
+
+    /** Returns the state after a check of some claims has found no row. */
+    default State missed(Sent statement, Set<ClaimId> claims, State.Result result) {
+        return result.state();
+    }
+
+    /** Returns the result of a claim method. */
+    default State.Result claimed(State.Result result) {
+        return result;
+    }
+
+    /** Notes the ways in which the first method returns. */
+    default void returned(List<State.Result> results) {}
 
     /** Notes that an expression of interest changes an entity. */
     default void changed(Frame frame, Expression change, List<Tracked> operands, State state) {}
@@ -95,7 +113,7 @@ interface Goal {
     /**
      * A statement on its way to the database.
      *
-     * @param claims those from which its values are computed
+     * @param values all that it is given
      */
     record Execution(
             Frame frame,
@@ -103,13 +121,13 @@ interface Goal {
             Span at,
             ConnectionId connection,
             Set<Site> sites,
-            Set<ClaimId> claims,
+            Tracked values,
             List<StatementRole> roles) {
 
         /** A write that takes no value from a claim belongs to that of its loop, or else to any that the code has. */
         Set<ClaimId> claimsIn(State state) {
-            if (!claims.isEmpty()) {
-                return claims;
+            if (!values.claims().isEmpty()) {
+                return values.claims();
             }
             Set<ClaimId> all = frame.scope()
                     .element()

@@ -56,6 +56,7 @@ final class HeldRowProof implements Goal {
     /** The values that the code stores in each field. */
     final Map<String, Set<Optional<String>>> stores = new HashMap<>();
 
+    final Set<ClaimKeys.Pairing> pairings = new HashSet<>();
     boolean needsHeldJob = true;
     private boolean isMet;
     private boolean isBroken;
@@ -103,6 +104,11 @@ final class HeldRowProof implements Goal {
     @Override
     public boolean isReachedFrom(Member other) {
         return chain.contains(other) || isSetter(other);
+    }
+
+    @Override
+    public void assume(ClaimKeys.Pairing pairing) {
+        pairings.add(pairing);
     }
 
     @Override
@@ -187,6 +193,17 @@ final class HeldRowProof implements Goal {
     @Override
     public void handedOver(SourceCalls.Invocation call) {
         TypedBody body = call.body();
+        // The list that a locking query has returned stands for its row only while nothing is added.
+        isBroken |= question == Question.OF_ENTITY
+                && !body.types().callees().logs(call.call())
+                && ((isEntity(call.receiver())
+                                && Containers.isContainer(call.owner())
+                                && Containers.keepsArgument(call.name()))
+                        || call.positions()
+                                .anyMatch(i -> isEntity(call.arguments().get(i))
+                                        && body.type(call.call().arguments().get(i))
+                                                .isContainer()
+                                        && !body.syntax().isUsed(call.call())));
         if (question == Question.OF_ENTITY && call.arguments().stream().anyMatch(this::isEntity)) {
             List<Member> targets = model.targets(body, call.call());
             boolean isSeen = !targets.isEmpty() && targets.stream().allMatch(Member::hasBody);

@@ -32,7 +32,10 @@ public final class HeldRows {
      */
     public record Change(RowLock lock, Map<String, Set<Optional<String>>> values) {}
 
+    private record Assumption(Member method, Set<ClaimKeys.Pairing> pairings) {}
+
     private final TransactionModel model;
+    private final Map<Assumption, Boolean> passed = new HashMap<>();
     private final Map<List<Object>, List<HeldRowProof>> proofs = new HashMap<>();
 
     public HeldRows(TransactionModel model) {
@@ -98,7 +101,8 @@ public final class HeldRows {
                     && next.hasBody()
                     && model.has(next, Effect.CHECKS)
                     && Interpreter.run(model, proof, next, model.passage(next))
-                    && proof.holds()) {
+                    && proof.holds()
+                    && arePassed(next, proof.pairings)) {
                 all.add(proof);
             } else if (links.to(next).isEmpty()
                     || EntryPoints.of(model.graph).mayHaveUnseenCaller(next)
@@ -109,6 +113,34 @@ public final class HeldRows {
             }
         }
         return all;
+    }
+
+    /** Whether each caller passes the key and the epoch of one claim, as the proof of a method has assumed. */
+    private boolean arePassed(Member method, Set<ClaimKeys.Pairing> pairings) {
+        Assumption key = new Assumption(method, pairings);
+        // A cycle of calls adds no other values.
+        if (!pairings.isEmpty() && passed.putIfAbsent(key, true) == null) {
+            passed.put(
+                    key,
+                    pairings.stream()
+                                    .allMatch(each -> each.key().path().size()
+                                                    + each.epoch().path().size()
+                                            < Interpreter.MAX_DEPTH)
+                            && areShownByCallers(method, pairings));
+        }
+        return passed.getOrDefault(key, true);
+    }
+
+    private boolean areShownByCallers(Member method, Set<ClaimKeys.Pairing> pairings) {
+        return model.links().to(method).stream()
+                .map(Links.Link::caller)
+                .distinct()
+                .filter(caller -> caller.hasBody() && !caller.isCompiled())
+                .allMatch(caller -> {
+                    CallOperands calls = new CallOperands(model, callee -> callee.equals(method) ? pairings : Set.of());
+                    calls.run(caller);
+                    return calls.keepsPairings() && arePassed(caller, calls.pairings());
+                });
     }
 
     /** By default, Boot keeps one persistence context for a whole web request, on its thread. */

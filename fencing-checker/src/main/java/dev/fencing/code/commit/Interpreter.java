@@ -113,6 +113,7 @@ final class Interpreter {
                         new Frame.Call(body, place(frame, whole), object, Optional.empty(), Set.of(), List.of()),
                         arguments,
                         state));
+        goal.returned(ends);
         Stream.concat(
                         ends.stream().map(State.Result::state),
                         frame.exits().all().stream().map(Exits.Exit::state))
@@ -127,11 +128,8 @@ final class Interpreter {
                     .with(Set.of(new ClaimId(place, type.isContainer())))
                     .asEpoch(true);
         }
-        if (!model.types.holdsClaims(type)
-                && !StatementApis.keepsConnection(type.name())
-                && !goal.trustsWiring()
-                && model.earlierValues.mayBePassed(first, position)) {
-            return Tracked.INPUT.ofEarlierJob();
+        if (!model.types.holdsClaims(type) && !StatementApis.keepsConnection(type.name()) && !goal.trustsWiring()) {
+            return model.earlierValues.of(first, position);
         }
         return StatementApis.keepsConnection(type.name())
                 ? Tracked.on(ConnectionId.ofSession(place))
@@ -332,10 +330,16 @@ final class Interpreter {
                 .filter(each -> !each.rollbackOnly())
                 .ifPresent(each ->
                         each.unchecked().forEach(write -> goal.fail(write.site(), fault(each, write, fault.get()))));
-        return state.with(connection, Optional.empty());
+        return state.on(connection).filter(Transaction::rollbackOnly).isPresent()
+                ? state.rolledBack(connection)
+                : state.with(connection, Optional.empty());
     }
 
     private static Gap fault(Transaction transaction, Transaction.Pending write, Gap otherwise) {
+        if (write.unchecked().contains(ClaimId.CANDIDATES)
+                && !transaction.held().isEmpty()) {
+            return Gap.NOT_WON;
+        }
         return !transaction.held().isEmpty() ? Gap.OTHER_JOB : write.needsLock() ? Gap.LOCK_LOST : otherwise;
     }
 

@@ -57,6 +57,14 @@ public final class LockProofs implements Locks {
     }
 
     @Override
+    public boolean reportsMissedCheck(Member method) {
+        MissedChecks goal = new MissedChecks(model);
+        return !method.isCompiled()
+                && model.has(method, Effect.CHECKS)
+                && (!Interpreter.run(model, goal, method, model.passage(method)) || goal.tellsCaller());
+    }
+
+    @Override
     public boolean areHeld(Member member, Span first, Span second, boolean onlySession) {
         return answers.computeIfAbsent(
                 List.of(member, first, second, onlySession), key -> prove(member, first, second, onlySession));

@@ -70,12 +70,14 @@ final class OwnClaims {
                             value -> value.identity()
                                     .filter(name -> key.stream().anyMatch(each -> each.isWithin(name)))
                                     .isPresent(),
-                            value -> value.with(Set.of(claim)))
+                            value -> value.with(Set.of(claim)).without(Tracked.Taint.CANDIDATE))
                     .with(LATEST, Tracked.UNKNOWN.with(Set.of(claim)));
         }
         SourceCalls.Invocation call = statement.call();
         boolean isBatch = !write.isOneRow() || run.model.types.of(call.type()) == ClaimTypes.Count.MANY;
-        Tracked rows = role.returnsRows() ? before.value().with(Set.of(isBatch ? batch : claim)) : before.value();
+        Tracked rows = role.output().hasRows()
+                ? before.value().with(Set.of(isBatch ? batch : claim)).without(Tracked.Taint.CANDIDATE)
+                : before.value();
         return Stream.concat(
                         answer.apply(found, true).stream()
                                 .map(each -> each.with(rows.is(each.value().constant()))),

@@ -110,7 +110,9 @@ record ProxyAdvice(
         Optional<Rules> rules = isComposed(graph, method)
                 ? Optional.of(Rules.unreliable(module, Propagation.UNKNOWN))
                 : new DeclaredTransactions(graph).written(method).map(each -> rules(module, method, each));
-        boolean mayBeIgnored = rules.isPresent() && !declared.isEmpty() && !isRead(graph, method, declared.get(0));
+        boolean mayBeIgnored = rules.isPresent()
+                && !declared.isEmpty()
+                && (!isRead(graph, method, declared.get(0)) || isLostByInheritance(graph, method, declared.get(0)));
         return new ProxyAdvice(
                 mayBeIgnored
                         ? rules.map(each -> Rules.unreliable(
@@ -182,6 +184,25 @@ record ProxyAdvice(
                         || method.in().isInterface()
                         || SourceText.hasModifier(
                                 method.in().file(), method.method().span(), "public"));
+    }
+
+    /** Spring searches the interfaces and overridden methods only for its own annotation. */
+    private static boolean isLostByInheritance(CallGraph graph, Member method, String annotation) {
+        if (!method.hasBody() || !SpringTransactions.isOfJta(annotation)) {
+            return false;
+        }
+        Annotation nearest =
+                new DeclaredTransactions(graph).written(method).orElseThrow().annotation();
+        return Stream.concat(
+                        graph.withMetaAnnotations(method.in(), method.method().annotations()),
+                        graph.applicationTypes(method.className())
+                                .filter(in -> !in.isInterface() || in.isSame(method.in()))
+                                .flatMap(in ->
+                                        graph.withMetaAnnotations(in, in.type().annotations())))
+                .noneMatch(each -> each.equals(nearest)
+                        || (each.is(Transactions.ANNOTATION)
+                                && each.values().isEmpty()
+                                && nearest.values().isEmpty()));
     }
 
     /** Whether the proxy does anything that matters here. */

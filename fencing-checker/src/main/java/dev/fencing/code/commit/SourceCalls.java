@@ -154,7 +154,12 @@ record SourceCalls(Interpreter run) {
             run.goal.called(invocation, run.keys);
         }
         if (receiver.closure().filter(each -> runsCodeOf(each, invocation)).isPresent()) {
-            return run.closure(frame, receiver.closure().get(), arguments, entry);
+            // The origin of a bare number is not followed into a callback.
+            return run.closure(
+                    frame,
+                    receiver.closure().get(),
+                    arguments.stream().map(each -> each.asEpoch(false)).toList(),
+                    entry);
         }
         State state = indirect(invocation, run.escape(frame, List.of(receiver), entry));
         List<Member> targets = run.model.targets(frame.body(), call);
@@ -239,6 +244,7 @@ record SourceCalls(Interpreter run) {
                 || !invocation.frame().call().sites().isEmpty();
         boolean isInUse = !state.transactions().isEmpty() || hasSites;
         return run.goal.isReachedFrom(target)
+                || run.goal.needs(target, state)
                 || givesClaim
                 || (run.goal.followsDatabase()
                         && ((isInUse && model.has(target, Effect.DATABASE))
@@ -314,7 +320,12 @@ record SourceCalls(Interpreter run) {
         if (!target.isCompiled() && !target.method().isVoid() && run.model.buffers.areReadBy(target)) {
             result = result.with(result.value().ofEarlierJob());
         }
-        return List.of(queries ? result.with(Handles.loaded(frame, result.value())) : result);
+        boolean findsJobs = queries
+                && result.value().claims().isEmpty()
+                && !target.method().isVoid()
+                && (run.model.has(target, Effect.READS_JOBS) || run.model.sql.mayLeadToJob(invocation.type()));
+        return List.of(
+                queries ? result.with(Handles.loaded(frame, result.value()).asCandidate(findsJobs)) : result);
     }
 
     /** The result of a claim method is a new claim. A bare epoch belongs together with the key that was claimed. */
@@ -339,19 +350,22 @@ record SourceCalls(Interpreter run) {
                     run.keys.claimed(each.value().claims(), invocation.arguments());
                     State state = run.ownClaims.returned(
                             each.value().claims().iterator().next(), each.state());
-                    for (Expression key :
-                            count == ClaimTypes.Count.NONE ? invocation.call().arguments() : List.<Expression>of()) {
+                    for (Expression key : invocation.call().arguments()) {
                         for (LocalVariable variable :
                                 frame.syntax().variable(key).stream().toList()) {
+                            Tracked old = state.get(frame.slot(variable));
+                            Tracked value = count == ClaimTypes.Count.NONE
+                                    ? Tracked.INPUT.with(each.value().claims()).named(old.identity())
+                                    : old.without(Tracked.Taint.CANDIDATE);
+                            // Of a list of keys, the claim may have won only some.
+                            StaticType given = frame.body().type(key);
                             state = state.with(
                                     frame.slot(variable),
-                                    Tracked.INPUT
-                                            .with(each.value().claims())
-                                            .named(state.get(frame.slot(variable))
-                                                    .identity()));
+                                    value.asCandidate(
+                                            given.isContainer() || given.name().endsWith("[]")));
                         }
                     }
-                    return state.giving(each.value());
+                    return run.goal.claimed(state.giving(each.value()));
                 })
                 .toList();
     }

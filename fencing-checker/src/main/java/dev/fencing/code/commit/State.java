@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The values and open transactions on some paths. Paths are joined only if their transactions agree, so a value that
@@ -101,7 +102,8 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
         return replacing(
                         value -> value.claims().contains(claim),
                         value -> value.with(ClaimId.retire(value.claims(), claim)))
-                .updateAll(each -> each.retire(claim));
+                .updateAll(each -> each.retire(claim))
+                .unmarked(new Mark.Missed(claim)::equals);
     }
 
     /** Takes from some values the names that no longer identify them. */
@@ -128,6 +130,16 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
         return new State(values, transactions, ClaimId.union(marks, Set.of(mark)), position);
     }
 
+    State unmarked(Predicate<Mark> hasEnded) {
+        return marks.isEmpty()
+                ? this
+                : new State(
+                        values,
+                        transactions,
+                        marks.stream().filter(hasEnded.negate()).collect(Collectors.toSet()),
+                        position);
+    }
+
     Optional<Transaction> on(ConnectionId connection) {
         return Optional.ofNullable(transactions.get(connection));
     }
@@ -137,9 +149,15 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
         Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
         all.compute(
                 connection, (key, old) -> connection.equals(ConnectionId.UNKNOWN) ? null : transaction.orElse(null));
-        Mark ofTransaction = new Mark.MayHoldOldEntity(connection);
-        boolean endsMark = transaction.isEmpty() && marks.contains(ofTransaction);
-        return new State(values, all, endsMark ? ClaimId.without(marks, Set.of(ofTransaction)) : marks, position);
+        return new State(values, all, marks, position)
+                .unmarked(mark -> transaction.isEmpty()
+                        && mark instanceof Mark.OfTransaction own
+                        && own.connection().equals(connection));
+    }
+
+    State rolledBack(ConnectionId connection) {
+        return (marks.contains(new Mark.Uncommitted(connection)) ? marked(new Mark.RolledBack()) : this)
+                .with(connection, Optional.empty());
     }
 
     State update(ConnectionId connection, UnaryOperator<Transaction> change) {

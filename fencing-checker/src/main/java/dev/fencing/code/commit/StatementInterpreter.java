@@ -273,7 +273,9 @@ record StatementInterpreter(Interpreter run) {
                                         exit.thrown().source(),
                                         exit.thrown().unchecked());
                         State state = exit.state()
-                                .with(outer.slot(outer.syntax().declaredBy(clause)), Tracked.UNKNOWN.holding(caught));
+                                .with(
+                                        outer.slot(outer.syntax().declaredBy(clause)),
+                                        exit.result().value().holding(caught));
                         entered.computeIfAbsent(
                                         new Caught(BodySyntax.position(attempt.catches(), clause), caught),
                                         key -> new ArrayList<>())

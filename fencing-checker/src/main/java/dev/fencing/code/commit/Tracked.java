@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +22,19 @@ record Tracked(
         Constant constant,
         Handle handle,
         @Nullable Object object,
-        Optional<Identity> identity) {
+        Optional<Identity> identity,
+        Set<Taint> taints) {
+
+    /** Passes to all that is computed from a value. */
+    enum Taint {
+        /** It was read from a claim table, and may belong to a job that the worker has not claimed. */
+        CANDIDATE,
+        /** It comes from the latest claim, which was made inside a longer transaction. */
+        UNCOMMITTED
+    }
 
     static final Tracked UNKNOWN =
-            new Tracked(Set.of(), false, false, Constant.UNKNOWN, Handle.NONE, null, Optional.empty());
+            new Tracked(Set.of(), false, false, Constant.UNKNOWN, Handle.NONE, null, Optional.empty(), Set.of());
     static final Tracked INPUT = UNKNOWN.asExact(true);
 
     /**
@@ -62,32 +70,37 @@ record Tracked(
 
     /** Returns a value that is computed from others. */
     static Tracked from(Collection<Tracked> operands) {
-        return UNKNOWN.with(
-                operands.stream().flatMap(each -> each.claims.stream()).collect(Collectors.toSet()));
+        Set<ClaimId> claims = Set.of();
+        Set<Taint> taints = Set.of();
+        for (Tracked each : operands) {
+            claims = ClaimId.union(each.claims, claims);
+            taints = ClaimId.union(each.taints, taints);
+        }
+        return UNKNOWN.with(claims).tainted(taints);
     }
 
     Tracked is(Constant other) {
-        return new Tracked(claims, exact, epoch, other, handle, object, identity);
+        return new Tracked(claims, exact, epoch, other, handle, object, identity, taints);
     }
 
     Tracked with(Set<ClaimId> others) {
-        return new Tracked(others, exact, epoch, constant, handle, object, identity);
+        return new Tracked(others, exact, epoch, constant, handle, object, identity, taints);
     }
 
     Tracked with(Handle other) {
-        return new Tracked(claims, exact, epoch, constant, other, object, identity);
+        return new Tracked(claims, exact, epoch, constant, other, object, identity, taints);
     }
 
     Tracked asExact(boolean isExact) {
-        return new Tracked(claims, isExact, epoch && isExact, constant, handle, object, identity);
+        return new Tracked(claims, isExact, epoch && isExact, constant, handle, object, identity, taints);
     }
 
     Tracked asEpoch(boolean isEpoch) {
-        return new Tracked(claims, exact, isEpoch, constant, handle, object, identity);
+        return new Tracked(claims, exact, isEpoch, constant, handle, object, identity, taints);
     }
 
     Tracked holding(@Nullable Object other) {
-        return new Tracked(claims, exact, epoch, constant, handle, other, identity);
+        return new Tracked(claims, exact, epoch, constant, handle, other, identity, taints);
     }
 
     Tracked ofEarlierJob() {
@@ -95,7 +108,24 @@ record Tracked(
     }
 
     Tracked named(Optional<Identity> other) {
-        return new Tracked(claims, exact, epoch, constant, handle, object, other);
+        return new Tracked(claims, exact, epoch, constant, handle, object, other, taints);
+    }
+
+    Tracked tainted(Set<Taint> more) {
+        return new Tracked(claims, exact, epoch, constant, handle, object, identity, ClaimId.union(taints, more));
+    }
+
+    Tracked without(Taint taint) {
+        return new Tracked(
+                claims, exact, epoch, constant, handle, object, identity, ClaimId.without(taints, Set.of(taint)));
+    }
+
+    Tracked asCandidate(boolean isCandidate) {
+        return isCandidate ? tainted(Set.of(Taint.CANDIDATE)) : this;
+    }
+
+    boolean has(Taint taint) {
+        return taints.contains(taint);
     }
 
     ConnectionId connection() {
@@ -137,6 +167,7 @@ record Tracked(
                 constant.join(other.constant),
                 handle.join(other.handle),
                 Objects.equals(object, other.object) ? object : null,
-                identity.equals(other.identity) ? identity : Optional.empty());
+                identity.equals(other.identity) ? identity : Optional.empty(),
+                ClaimId.union(taints, other.taints));
     }
 }

@@ -106,6 +106,10 @@ public final class TransactionModel {
         return advice(method).isPresent() ? proxies().ofAllCalls(method) : Passage.NEVER;
     }
 
+    AfterCommit afterCommit() {
+        return module().shared(AfterCommit.class, "", () -> new AfterCommit(this));
+    }
+
     ClaimMethods claimMethods() {
         if (claimMethods == null) {
             claimMethods = new ClaimMethods(this);

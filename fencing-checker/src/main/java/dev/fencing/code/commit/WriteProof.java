@@ -7,6 +7,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.check.StatementRole;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** What one run of a method finds out about the writes that it reaches. */
@@ -94,18 +96,15 @@ final class WriteProof implements Goal {
     @Override
     public State execute(Execution execution, State before) {
         Frame frame = execution.frame();
-        if (execution.claims().size() > 1) {
-            execution
-                    .roles()
-                    .forEach(role -> role.checkedTable()
-                            .ifPresent(table -> mismatches.add(new CheckedWrites.Mismatch(
-                                    execution.root(), frame.member(), execution.at(), table, Optional.empty()))));
-        }
+        findMismatches(frame, execution.root(), execution.at(), execution.values(), execution::roles);
+        Set<ClaimId> seen = execution.values().has(Tracked.Taint.CANDIDATE) ? Set.of(ClaimId.CANDIDATES) : Set.of();
         State state = before;
         for (Site site : execution.sites()) {
             met.add(site);
             if (state.on(execution.connection()).isPresent()) {
-                state = state.update(execution.connection(), each -> each.write(site, execution.claimsIn(before)));
+                state = state.update(
+                        execution.connection(),
+                        each -> each.write(site, ClaimId.union(execution.claimsIn(before), seen)));
             } else {
                 boolean isElsewhere =
                         !execution.connection().equals(frame.scope().thread())
@@ -120,6 +119,29 @@ final class WriteProof implements Goal {
             }
         }
         return state;
+    }
+
+    /** A helper may execute the SQL that it is given. */
+    @Override
+    public void handedOver(SourceCalls.Invocation call) {
+        Frame frame = call.frame();
+        if (!call.targets().isEmpty() && model.effects.checksInOwnWrite(frame.member())) {
+            findMismatches(
+                    frame,
+                    frame.call().root().orElse(call.span()),
+                    call.span(),
+                    Tracked.from(call.operands()),
+                    () -> model.sql.passedTo(frame.member(), call.span()));
+        }
+    }
+
+    private void findMismatches(Frame frame, Span root, Span at, Tracked values, Supplier<List<StatementRole>> roles) {
+        if (values.claims().size() > 1) {
+            roles.get()
+                    .forEach(role -> role.checkedTable()
+                            .ifPresent(table -> mismatches.add(
+                                    new CheckedWrites.Mismatch(root, frame.member(), at, table, Optional.empty()))));
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
@@ -98,6 +99,7 @@ final class CallInliner {
                 && Permissions.of(body.module()).isCheckedAtCallers(new Member(in.orElseThrow(), method.get()));
         boolean mutates = object.filter(each -> each.entries().hasClaim()).isPresent()
                 || (Overrides.isOnThis(call) && body.receiver().fields().isPresent())
+                || values.stream().anyMatch(this::hasMutableEpoch)
                 || values.stream()
                         .anyMatch(value -> value instanceof Value.Prepared
                                 || (value instanceof Value.Text
@@ -180,6 +182,14 @@ final class CallInliner {
             return Optional.of(result);
         }
         return callee.isVoid() ? Optional.empty() : result.returnedFrom(callee.name(), instead);
+    }
+
+    /** A callee may replace the epoch in such an object, as with one that it has read again. */
+    private boolean hasMutableEpoch(Value value) {
+        return !EpochTypes.of(body.module()).tables().isEmpty()
+                && value instanceof Value.Bean bean
+                && bean.entries().hasClaim()
+                && bean.cells().stream().anyMatch(cell -> !evaluator.objects().carries(cell.type()));
     }
 
     /** Returns the result of a callee that a limit keeps from being evaluated. */

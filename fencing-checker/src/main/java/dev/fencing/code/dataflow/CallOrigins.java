@@ -131,6 +131,16 @@ final class CallOrigins {
     void unset(Value.Bean bean, String type, Expression made, boolean always) {
         SqlUse.Bound other = new SqlUse.Bound(
                 Origins.foreign(Names.simple(type), evaluator.written(made.span())), body.seen(made.span()));
+        if (always
+                && made instanceof Expression.New created
+                && body.callees()
+                        .of(created)
+                        .filter(each -> !each.epochs().isEmpty())
+                        .isPresent()
+                && objects.epochFields(type).isEmpty()) {
+            // The constructor has put the epoch into an object of its own.
+            objects.nested(type).forEach(field -> bean.change(entries -> entries.put(field, other)));
+        }
         for (String field : objects.epochFields(type)) {
             Optional<SqlUse.Bound> given = bean.entries().get(field);
             if (given.isEmpty() || (always && given.get().source() instanceof Source.Unknown)) {

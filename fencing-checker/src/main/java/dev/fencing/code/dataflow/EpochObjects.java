@@ -139,7 +139,7 @@ public record EpochObjects(ProgramIndex module) {
         return Optional.of(Origins.isForeign(epoch) ? epoch : Origins.foreign(Names.simple(type), other.what()));
     }
 
-    private List<String> nested(String type) {
+    List<String> nested(String type) {
         return fields(type)
                 .filter(each -> Stream.concat(Stream.of(each.field().type()), each.field().arguments().stream())
                         .anyMatch(written -> carries(module.qualified(written, each.in()))))

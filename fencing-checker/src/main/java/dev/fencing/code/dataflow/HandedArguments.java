@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
@@ -32,7 +33,7 @@ record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObj
                     && !(value instanceof Value.Bean bean && bean.entries().hasClaim());
             Optional<Source> source = objects.foreign(value)
                     .or(() -> Optional.<Source>of(new Source.Unknown()).filter(any -> isLost));
-            if (source.isPresent() && objects.carries(callee, i)) {
+            if (source.isPresent() && (objects.carries(callee, i) || takesUnmarkedEpoch(callee, i))) {
                 body.handed()
                         .add(new MethodState.Handed(
                                 callee,
@@ -41,5 +42,15 @@ record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObj
                                 source.get()));
             }
         }
+    }
+
+    /** The callee's SQL shows whether it binds such a number as an epoch. */
+    private boolean takesUnmarkedEpoch(Callee callee, int index) {
+        return !callee.epochs().contains(index)
+                && index < callee.parameterTypes().size()
+                && !EpochTypes.of(body.module()).tables().isEmpty()
+                && EpochTypes.of(body.module())
+                        .holdsEpoch(callee.parameterTypes().get(index))
+                && body.module().type(callee.owner()).isPresent();
     }
 }

@@ -44,7 +44,7 @@ public record LateLocks(CallGraph graph) {
     }
 
     private StatementRole checked(StatementRole role, Function<Entity, Optional<String>> flaw) {
-        Optional<String> why = role.check().filter(any -> role.isQuery()).stream()
+        Optional<String> why = role.check().filter(any -> role.readsClaims()).stream()
                 .flatMap(check -> Entities.of(graph.module()).all().stream()
                         .filter(each -> each.name()
                                 .equalsIgnoreCase(check.table().name().name())))

@@ -54,9 +54,10 @@ public final class EmptyRows {
 
     /** {@code mapsEachRow} is whether the call has no callback that could return anything else. */
     public static Rows rowsOf(String method, boolean mapsEachRow) {
-        if (executesForOneRow(method)) {
+        if (method.startsWith("fetchSingle")
+                || Set.of("queryForObject", "queryForMap", "getSingleResult").contains(method)) {
             return Rows.ONE;
-        } else if (Set.of("fetchOne", "fetchAny", "uniqueResult").contains(method)) {
+        } else if (method.startsWith("fetchOne") || method.startsWith("fetchAny") || method.equals("uniqueResult")) {
             return Rows.ONE_OR_NULL;
         } else if (method.equals("executeQuery") || method.equals("queryForRowSet")) {
             return Rows.CURSOR;
@@ -70,17 +71,6 @@ public final class EmptyRows {
     /** Whether a mapper or repository returns an empty object of this type if there is no row. */
     public static boolean holdsRows(String type) {
         return HOLDS_ROWS.matcher(type).matches();
-    }
-
-    /** Whether a method that executes a statement throws if it returns no row. */
-    public static boolean executesForOneRow(String method) {
-        return method.startsWith("fetchSingle")
-                || Set.of("queryForObject", "queryForMap", "getSingleResult").contains(method);
-    }
-
-    /** Whether a method that executes a statement returns null if there is no row. */
-    public static boolean executesForRowOrNull(String method) {
-        return method.startsWith("fetchOne") || method.startsWith("fetchAny") || method.equals("uniqueResult");
     }
 
     /** Whether a method of a result throws if there is no row. */

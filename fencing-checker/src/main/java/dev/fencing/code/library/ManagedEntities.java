@@ -112,6 +112,11 @@ public final class ManagedEntities {
         return method.matches("(save|merge|upsert|insertOrUpdate).*");
     }
 
+    /** Whether a method of a session removes entities from its persistence context. */
+    public static boolean detaches(String method) {
+        return Set.of("clear", "detach", "evict").contains(method);
+    }
+
     public static boolean updates(String method) {
         return method.startsWith("update");
     }

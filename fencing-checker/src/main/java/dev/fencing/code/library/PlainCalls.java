@@ -80,6 +80,10 @@ public final class PlainCalls {
         return type.startsWith("java.util.concurrent.atomic.") || type.matches(".*String(Builder|Buffer|Joiner)");
     }
 
+    public static boolean readsThreadContext(String type, String method) {
+        return method.equals("get") && (type.endsWith("ThreadLocal") || type.endsWith("ScopedValue"));
+    }
+
     public static boolean combinesValues(String method) {
         return Set.of("merge", "compute", "computeIfPresent").contains(method);
     }

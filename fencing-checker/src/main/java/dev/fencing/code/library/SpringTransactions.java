@@ -149,4 +149,14 @@ public final class SpringTransactions {
                 || type.startsWith("org.slf4j.")
                 || type.equals("org.springframework.context.ApplicationEvent");
     }
+
+    /** Whether Spring calls a synchronization's method of this name when the transaction has ended. */
+    public static boolean followsTransaction(String method) {
+        return method.equals("afterCommit") || method.equals("afterCompletion");
+    }
+
+    /** Whether a {@code @Transactional} is that of Jakarta or javax. */
+    public static boolean isOfJta(String annotation) {
+        return annotation.startsWith("jakarta.") || annotation.startsWith("javax.");
+    }
 }

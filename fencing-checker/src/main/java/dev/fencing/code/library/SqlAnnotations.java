@@ -120,7 +120,7 @@ public final class SqlAnnotations {
             return !isPrimitive;
         }
         return names.contains("GetGeneratedKeys")
-                || Collections.disjoint(names, Set.of("Modifying", "Update", "Insert", "SqlUpdate"));
+                || Collections.disjoint(names, Set.of("Modifying", "Update", "Insert", "Delete", "SqlUpdate"));
     }
 
     /** Whether the annotation names a parameter. */

@@ -77,6 +77,13 @@ public final class StatementApis {
                 || method.startsWith("fetchStream");
     }
 
+    /** Whether a method only describes the rows of a query, which runs when a method of its result asks for them. */
+    public static boolean describesRows(String type, String method) {
+        return type.contains("JdbcClient")
+                ? method.equals("query")
+                : type.contains(".jdbi.") && method.matches("map\\w*|executeAndReturnGeneratedKeys");
+    }
+
     /** Whether a method of a connection's object returns one that can take other connections. */
     public static boolean leadsToPool(String method, String result) {
         return method.equals("derive")
@@ -148,11 +155,6 @@ public final class StatementApis {
 
     public static boolean isOfMapper(String annotation) {
         return annotation.startsWith("org.apache.ibatis.annotations.");
-    }
-
-    /** Whether an annotation makes its method return rows, even for an {@code UPDATE}. */
-    public static boolean declaresQuery(String annotation) {
-        return annotation.matches(".*\\.(Select|(Sql|Native)?Query)");
     }
 
     public static boolean callsProcedure(String annotation) {

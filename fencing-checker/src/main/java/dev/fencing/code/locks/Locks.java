@@ -70,4 +70,9 @@ public interface Locks {
         return module.shared(
                 AtomicReference.class, Locks.class.getName(), () -> new AtomicReference<Locks>(new Locks() {}));
     }
+
+    /** Whether a method tells its caller by its result that a claim check has found no row. */
+    default boolean reportsMissedCheck(Member method) {
+        return false;
+    }
 }

@@ -64,8 +64,9 @@ public final class BodyCalls implements CallFacts {
     public void assumeCount(Expression call) {
         known.put(
                 call,
-                RejectionSummary.returning(MethodSummaries.rejectedValue(
-                        site(call).callee().map(Callee::result).orElse("int"))));
+                RejectionSummary.returning(
+                        NoRow.ofCount(site(call).callee().map(Callee::result).orElse("int"))
+                                .asFact()));
     }
 
     private CallSite site(Expression call) {
@@ -107,7 +108,7 @@ public final class BodyCalls implements CallFacts {
                 Fact other = outcome == Operation.Outcome.FLAG ? Fact.EXECUTED : Fact.OPAQUE;
                 String type = site.callee().map(Callee::result).orElse("int");
                 return RejectionSummary.returning(
-                        outcome == Operation.Outcome.COUNT ? MethodSummaries.rejectedValue(type) : other);
+                        outcome == Operation.Outcome.COUNT ? NoRow.ofCount(type).asFact() : other);
             }
         }
         return site.callee()

@@ -8,6 +8,7 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.View;
@@ -26,6 +27,7 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
+import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.StatementKinds;
 import java.util.HashMap;
@@ -75,7 +77,9 @@ public final class MethodSummaries {
         return site.callee()
                 .filter(callee -> site.passesClaim()
                         || takesClaim(callee)
-                        || callee.parameterTypes().stream().anyMatch(EpochFields.of(module)::leadsToClaim))
+                        || callee.parameterTypes().stream()
+                                .anyMatch(type -> EpochFields.of(module).leadsToClaim(type)
+                                        || EpochTypes.of(module).isRow(type)))
                 .isPresent();
     }
 
@@ -127,12 +131,28 @@ public final class MethodSummaries {
         if (!statements.isEmpty() && statements.stream().allMatch(sql::isPlainInsert)) {
             return RejectionSummary.NONE;
         }
-        // A query without a row gives null, and not 0, unless it counts. javac does not see the SQL of a mapper file.
-        boolean mayBeNull = callee.result().matches("(java\\.lang\\.)?(Long|Integer|Boolean)")
-                && declared.result().isPresent();
-        if (mayBeNull && !statements.isEmpty() && statements.stream().allMatch(StatementKinds::returnsOnlyFoundRows)) {
-            return RejectionSummary.returning(Fact.NULL);
-        } else if (mayBeNull && statements.isEmpty() && View.of(module) == View.ONE_MODULE && isMapperMethod(callee)) {
+        // The SQL shows that a result tells of a lost claim, also if no parameter is marked.
+        boolean answers = Callee.COUNTS.contains(callee.result())
+                && (declared.result().isPresent() || statements.stream().anyMatch(sql::acknowledges));
+        if (answers && !statements.isEmpty()) {
+            ClaimOutput output = statements.stream().allMatch(StatementKinds::returnsOnlyFoundRows)
+                    ? ClaimOutput.FOUND_ROWS
+                    : statements.stream()
+                                    .allMatch(each -> StatementKinds.returnsOnlyWrittenRows(each)
+                                            && each.tokens().hasAny("RETURNING", "OUTPUT"))
+                            ? ClaimOutput.CHANGED_ROWS
+                            : ClaimOutput.COUNT;
+            NoRow result = NoRow.ofDeclared(module, callee, output);
+            // Where no test can work, one of the count is still required.
+            return new RejectionSummary(
+                    Optional.of((result == NoRow.ANYTHING ? NoRow.ofCount(callee.result()) : result).asFact()),
+                    false,
+                    declared.thrown());
+        } else if (answers
+                && callee.result().matches("(java\\.lang\\.)?(Long|Integer|Boolean)")
+                && View.of(module) == View.ONE_MODULE
+                && isMapperMethod(callee)) {
+            // javac does not see the SQL of a mapper file, which may give null or 0.
             return RejectionSummary.returning(Fact.OPAQUE);
         }
         List<Callee> implementations = implementations(callee).toList();
@@ -175,7 +195,7 @@ public final class MethodSummaries {
                 && Callee.COUNTS.contains(callee.result())
                 && callee.parameterTypes().stream().anyMatch(EpochFields.of(module)::hasClaimField);
         Optional<Fact> result = callee.answers() || takesJob
-                ? Optional.of(isCompletion(callee) ? Fact.COMPLETION : rejectedValue(contentType(callee)))
+                ? Optional.of(isCompletion(callee) ? Fact.COMPLETION : promisedBy(contentType(callee)))
                 : Optional.empty();
         return new RejectionSummary(result, false, signals ? Set.of(Exceptions.FENCED_OUT) : Set.of());
     }
@@ -192,12 +212,12 @@ public final class MethodSummaries {
                 .orElse(callee.result()));
     }
 
-    static Fact rejectedValue(String type) {
-        return switch (Names.simple(type)) {
-            case "boolean", "Boolean" -> Fact.FALSE;
+    /** Returns what a method of which only the signature is known is expected to give for a rejected write. */
+    private static Fact promisedBy(String type) {
+        return switch (type) {
             case "WriteOutcome" -> Fact.REJECTED_OUTCOME;
             case "Optional" -> Fact.NO_ROWS;
-            default -> Callee.COUNTS.contains(type) ? Fact.ZERO_ROWS : Fact.OPAQUE;
+            default -> NoRow.ofCount(type).asFact();
         };
     }
 

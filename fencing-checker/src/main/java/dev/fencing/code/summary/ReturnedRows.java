@@ -1,14 +1,14 @@
 package dev.fencing.code.summary;
 
-import dev.fencing.code.library.EmptyRows;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.RejectionSummary;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.text.Expansion;
 import java.util.Set;
@@ -22,18 +22,20 @@ final class ReturnedRows {
     private ReturnedRows() {}
 
     static RejectionSummary of(MethodState body, Expression call, SqlUse use) {
-        String method = Trees.methodOf(call);
+
         if (use.library().filter(QueryResults::isReactive).isPresent()
                 || !Expansion.of(use.text()).stream()
                         .map(each -> body.module().sql().parse(each.atUse()))
                         .allMatch(StatementKinds::returnsOnlyWrittenRows)) {
             return RejectionSummary.returning(Fact.OPAQUE);
         }
-        if (EmptyRows.executesForOneRow(method)) {
+        NoRow result = NoRow.ofLibrary(
+                body.types(), body.types().syntax().asCall(call), Operation.Outcome.ROWS, ClaimOutput.CHANGED_ROWS);
+        if (result == NoRow.EXCEPTION) {
             return body.code().stream().anyMatch(code -> Exceptions.isGuarded(code, call))
                     ? RejectionSummary.returning(Fact.OPAQUE)
                     : RejectionSummary.throwing(Set.of(Exceptions.UNNAMED));
         }
-        return RejectionSummary.returning(EmptyRows.executesForRowOrNull(method) ? Fact.NULL : Fact.NO_ROWS);
+        return RejectionSummary.returning(result.asFact());
     }
 }

@@ -6,13 +6,16 @@ import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.check.StatementRole;
 import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /** Classifies SQL by whether it writes a fenced table and whether its update count matters. */
 public record WriteClassifier(SqlParser parser, UpdateCountRules outcomes, UpdateCountRules outcomesOfQueries) {
@@ -28,11 +31,17 @@ public record WriteClassifier(SqlParser parser, UpdateCountRules outcomes, Updat
                 && Expansion.of(use.text()).stream().anyMatch(each -> isAny(use, each, UpdateCountRules::areFenced));
     }
 
-    /** Whether a query compares a claim's epoch, and locks its row or may be made to by JPA. */
-    public boolean checksClaim(SqlUse use, ParsedSql text) {
+    /** Returns the check of a query that compares a claim's epoch, and locks its row or may be made to by JPA. */
+    public Optional<StatementRole.Check> claimCheck(SqlUse use, ParsedSql text) {
         return use.language() == Language.ENTITIES
-                ? outcomesOfQueries.checksClaim(text, true)
-                : outcomes.checksClaim(text, false);
+                ? outcomesOfQueries.claimCheck(text, true)
+                : outcomes.claimCheck(text, false);
+    }
+
+    /** Whether a statement, in SQL or in JPQL, changes a job's row only for the claim whose epoch it is given. */
+    boolean acknowledges(ParsedSql sql) {
+        return Stream.of(outcomes, outcomesOfQueries)
+                .anyMatch(each -> each.claimCheck(sql, false).isPresent() && each.matters(sql, WriteContext.NONE));
     }
 
     /** Whether executed SQL may insert rows into a fenced table. */

@@ -1,20 +1,30 @@
 package dev.fencing.proof.claim;
 
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.CaseExpression;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.table.ClaimTable;
-import java.util.stream.IntStream;
+import dev.fencing.write.Write;
 
-/** What a claim statement returns. */
+/** What the database returns for a claim or a claim check. */
 public enum ClaimOutput {
     COUNT,
+    /** A count that includes rows whose epoch it has not raised. By default, MySQL's driver counts all found rows. */
+    ANY_COUNT,
     CHANGED_ROWS,
+    /** The rows that a query has found. */
+    FOUND_ROWS,
+    /** One row, with the number of rows that a query has found. */
+    ROW_WITH_COUNT,
     /** Rows whose epoch it may not have raised. */
     ANY_ROWS;
 
-    public static ClaimOutput of(Tokens statement, ClaimTable table) {
+    public static ClaimOutput of(Tokens statement, Write write, ClaimTable table) {
+        boolean countsLoser = mayKeepEpoch(write, table);
         if (!statement.is(0, "SELECT") && !statement.hasAny("RETURNING", "OUTPUT")) {
-            return COUNT;
+            return countsLoser ? ANY_COUNT : COUNT;
         }
         // The query after WITH sees the table as it was before the claim.
         boolean readsTable = statement.is(0, "WITH")
@@ -23,17 +33,27 @@ public enum ClaimOutput {
                         .isPresent()
                 && Query.of(statement).branches().stream()
                         .allMatch(select -> select.from().sources().size() == 1);
-        return readsTable || mayKeepEpoch(statement, table) ? ANY_ROWS : CHANGED_ROWS;
+        return readsTable || countsLoser ? ANY_ROWS : CHANGED_ROWS;
     }
 
-    /** With {@code epoch = CASE … ELSE epoch END}, the loser updates the row too, and gets its holder's epoch. */
-    private static boolean mayKeepEpoch(Tokens statement, ClaimTable table) {
-        return IntStream.range(1, statement.size())
-                .filter(at -> statement.nameOf(statement.get(at)).equals(table.epochColumn()))
-                .anyMatch(at -> {
-                    int before = Math.max(0, statement.is(at - 1, ".") ? at - 3 : at - 1);
-                    return (statement.is(before, "THEN") || statement.is(before, "ELSE"))
-                            && statement.isAny(at + 1, "WHEN", "ELSE", "END");
-                });
+    public boolean hasRows() {
+        return this != COUNT && this != ANY_COUNT;
+    }
+
+    /**
+     * With {@code epoch = CASE … ELSE epoch END}, the loser updates the row too. MySQL's upsert has no condition at
+     * all.
+     */
+    private static boolean mayKeepEpoch(Write write, ClaimTable table) {
+        return (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns)
+                || StoredEpochs.of(write, table).anyMatch(value -> hasKeepingBranch(value, table));
+    }
+
+    private static boolean hasKeepingBranch(Tokens value, ClaimTable table) {
+        return CaseExpression.of(TermParser.withoutParentheses(value)).stream()
+                .flatMap(choice -> choice.branches().stream())
+                .anyMatch(branch -> (TermParser.parse(branch.value()) instanceof Term.Column column
+                                && column.name().equals(table.epochColumn()))
+                        || hasKeepingBranch(branch.value(), table));
     }
 }

@@ -15,11 +15,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A query that reads the epoch of a claim table, such as {@code SELECT epoch FROM jobs WHERE id = ?}.
  *
- * @param labels the names and 1-based positions of the result columns that hold the epoch
+ * @param labels the names and 1-based positions of the result columns that hold the epoch, or the values of the session
+ *     that it reads
  * @param equalities the {@code column = parameter} conditions of the WHERE clause, by column name
  */
 public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equalities) {
@@ -58,8 +60,10 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
                     .anyMatch(value -> value.list().stream()
                             .map(value::nameOf)
                             .anyMatch(name -> OF_SESSION.contains(name) || name.startsWith("@")));
-            return Optional.of(new EpochQuery(Kind.SESSION, Set.of("1"), Map.of()))
-                    .filter(any -> session);
+            Set<String> values = select.items().stream()
+                    .flatMap(item -> StoredEpochs.sessionValues(item.value()).stream())
+                    .collect(Collectors.toSet());
+            return Optional.of(new EpochQuery(Kind.SESSION, values, Map.of())).filter(any -> session);
         }
         Set<String> labels = new HashSet<>();
         boolean named = false;

@@ -9,6 +9,9 @@ import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.proof.claim.Grant;
 import dev.fencing.proof.claim.RowKeys;
+import dev.fencing.proof.claim.StoredEpochs;
+import dev.fencing.proof.fence.JobRowCheck;
+import dev.fencing.proof.fence.JobRowWrite;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.context.ConfiguredTables;
@@ -27,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Finds the correct claims in a SQL string, and the queries that return a claim table's epoch. */
@@ -37,9 +41,15 @@ public record ClaimStatements(Declarations declarations) {
      *
      * @param stored the bound value for each column that the statement sets with {@code column = ?}
      * @param tickets the values that it stores as a ticket
+     * @param inSession the values of the session that hold its new epoch. There are none if it may claim several rows.
      */
     public record Claim(
-            Grant grant, Map<String, BoundValue> stored, List<BoundValue> tickets, RowKeys keys, ClaimOutput output) {}
+            Grant grant,
+            Map<String, BoundValue> stored,
+            List<BoundValue> tickets,
+            RowKeys keys,
+            ClaimOutput output,
+            Set<String> inSession) {}
 
     /**
      * A query that reads the epoch from a claim table.
@@ -75,7 +85,9 @@ public record ClaimStatements(Declarations declarations) {
                                         declarations.claim(known.table()).orElseThrow()),
                                 ClaimOutput.of(
                                         text.tokens(),
-                                        declarations.claim(known.table()).orElseThrow()))));
+                                        write,
+                                        declarations.claim(known.table()).orElseThrow()),
+                                inSession(write, text))));
             }
         }
         return claims;
@@ -114,6 +126,17 @@ public record ClaimStatements(Declarations declarations) {
                 .toList();
     }
 
+    private Set<String> inSession(Write write, ParsedSql text) {
+        JobRowWrite rows = JobRowWrite.of(write, declarations).orElseThrow();
+        RowKeys keys = RowKeys.of(write, text.tokens(), rows.table());
+        // A table without a declared key may have only one row.
+        boolean isOne = rows.rows() != JobRowWrite.Rows.ANY
+                || keys.selectsOneRow()
+                || isLimitedToOne(write.at())
+                || (rows.table().declaredKey().isEmpty() && !keys.isList());
+        return isOne ? StoredEpochs.rememberedBy(write, rows.table()) : Set.of();
+    }
+
     private static boolean isLimitedToOne(Tokens query) {
         int limit = TokenCursor.of(query).find(0, query.size(), "LIMIT", "FIRST", "TOP");
         return limit >= 0
@@ -135,6 +158,15 @@ public record ClaimStatements(Declarations declarations) {
                         .map(table -> RowKeys.of(write, text.tokens(), table))
                         .stream())
                 .toList();
+    }
+
+    /** Whether a statement ends another worker's claim by the epoch that its writer has seen, as a reaper may. */
+    public boolean endsSeenClaim(ParsedSql text, WriteContext context) {
+        return text.writes().size() == 1
+                && text.writes().get(0) instanceof Write.ToTable write
+                && JobRowCheck.of(write, declarations) instanceof JobRowCheck.Checked checked
+                && ClaimProof.check(write, checked.table(), ProofRules.CODE, setting(text, context))
+                        .equals(ClaimVerdict.Sound.UNCLAIMED);
     }
 
     /** Whether the only write of a text ends a claim. */

@@ -1,6 +1,7 @@
 package dev.fencing.rule.check;
 
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.proof.claim.ClaimProof;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
@@ -23,7 +24,9 @@ import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,7 +34,7 @@ import java.util.stream.Stream;
  * What a SQL string does to the transaction in which it runs.
  *
  * @param flaw why it is no claim check, although it compares the epoch of a claim table
- * @param returnsRows whether its result is rows rather than an update count
+ * @param readsClaims whether it is a query that names a claim table
  * @param locksClaims whether it may lock rows of a claim table
  * @param checkedTable the {@code Fence.TRANSACTION} table that it writes with a claim check in its own condition
  * @param rowWrite how it writes a claim table
@@ -39,8 +42,8 @@ import java.util.stream.Stream;
 public record StatementRole(
         Optional<Check> check,
         Optional<String> flaw,
-        boolean isQuery,
-        boolean returnsRows,
+        boolean readsClaims,
+        ClaimOutput output,
         boolean mayCommit,
         boolean locksClaims,
         Optional<TableName> checkedTable,
@@ -48,7 +51,14 @@ public record StatementRole(
 
     /** The role of SQL that is not known. */
     public static final StatementRole UNKNOWN = new StatementRole(
-            Optional.empty(), Optional.empty(), false, false, true, false, Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            ClaimOutput.ANY_COUNT,
+            true,
+            false,
+            Optional.empty(),
+            Optional.empty());
 
     /** A bind parameter, as {@link dev.fencing.rule.Bindings#boundTo} identifies it. */
     public record Bind(String name, int ordinal) {}
@@ -56,6 +66,7 @@ public record StatementRole(
     /**
      * A claim check; see {@link JobRowCheck.Checked}.
      *
+     * @param constantKey the {@linkplain RowKeys values} of its key, if none of them is a parameter
      * @param needsHeldJob whether the code after it can rely on the job not having been given up
      */
     public record Check(
@@ -63,7 +74,7 @@ public record StatementRole(
             Map<String, Bind> key,
             boolean hasKey,
             Bind epoch,
-            boolean counts,
+            Set<String> constantKey,
             boolean returnsWholeRow,
             boolean needsHeldJob) {}
 
@@ -74,7 +85,9 @@ public record StatementRole(
             boolean isOneRow,
             boolean alwaysWrites,
             boolean grants,
-            boolean sharesEpoch) {}
+            boolean sharesEpoch,
+            boolean inserts,
+            Set<String> keyValues) {}
 
     /** {@code isLocked} is set if the library adds a locking clause to a query. */
     public static StatementRole of(ParsedSql sql, Declarations declarations, boolean isLocked) {
@@ -98,13 +111,13 @@ public record StatementRole(
                                 binds(tokens, checked.key()),
                                 checked.hasKey(),
                                 bind(tokens, checked.epoch()),
-                                checked.returned() == JobRowCheck.Returned.COUNT,
+                                checked.key().isEmpty() ? keyValues(sql, checked.table()) : Set.of(),
                                 checked.returned() == JobRowCheck.Returned.WHOLE_ROW,
                                 needsHeldJob(writes, checked.table())))
                         : Optional.empty(),
                 result instanceof JobRowCheck.Flawed flawed ? Optional.of(flawed.why()) : Optional.empty(),
-                isQuery,
-                isQuery || tokens.hasAny("RETURNING", "OUTPUT"),
+                isQuery && namesClaims,
+                output(sql, result, declarations),
                 !Commits.areRuledOut(sql),
                 namesClaims && (!isQuery || isLocked || TableReads.locksRows(sql)),
                 writes.stream()
@@ -122,8 +135,32 @@ public record StatementRole(
                                         each.rows() != JobRowWrite.Rows.ANY,
                                         each.rows() == JobRowWrite.Rows.ONE,
                                         grants(writes.get(0), each.table()),
-                                        each.sharesEpoch())
-                                : new RowWrite(each.table(), List.of(), false, false, false, true)));
+                                        each.sharesEpoch(),
+                                        writes.get(0) instanceof Write.Insert,
+                                        keyValues(sql, each.table()))
+                                : new RowWrite(each.table(), List.of(), false, false, false, true, false, Set.of())));
+    }
+
+    private static ClaimOutput output(ParsedSql sql, JobRowCheck.Result result, Declarations declarations) {
+        if (sql.writes().isEmpty()) {
+            return result instanceof JobRowCheck.Checked checked && checked.returned() == JobRowCheck.Returned.COUNT
+                    ? ClaimOutput.ROW_WITH_COUNT
+                    : ClaimOutput.FOUND_ROWS;
+        }
+        Write write = sql.writes().get(0);
+        // A check has found its row whatever it stores there.
+        return Target.tableOf(write)
+                .flatMap(declarations::claim)
+                .filter(any -> !(result instanceof JobRowCheck.Checked))
+                .map(table -> ClaimOutput.of(sql.tokens(), write, table))
+                .orElse(sql.tokens().hasAny("RETURNING", "OUTPUT") ? ClaimOutput.CHANGED_ROWS : ClaimOutput.COUNT);
+    }
+
+    private static Set<String> keyValues(ParsedSql sql, ClaimTable table) {
+        RowKeys keys = sql.writes().isEmpty()
+                ? RowKeys.of(sql.tokens(), table)
+                : RowKeys.of(sql.writes().get(0), sql.tokens(), table);
+        return keys.names().collect(Collectors.toSet());
     }
 
     /**
@@ -135,6 +172,10 @@ public record StatementRole(
                         ClaimProof.moves((Write.ToTable) write, table, ProofRules.CODE, ClaimSetting.NONE, false)
                                 .stream())
                 .allMatch(Move::needsHeldJob);
+    }
+
+    public boolean enqueues() {
+        return rowWrite.filter(each -> each.inserts() && !each.grants()).isPresent();
     }
 
     /** Returns the parameters whose values a proof needs. */
@@ -151,12 +192,20 @@ public record StatementRole(
         return new StatementRole(
                 Optional.empty(),
                 check.flatMap(any -> why).or(() -> flaw),
-                isQuery,
-                returnsRows,
+                readsClaims,
+                output,
                 mayCommit,
                 locksClaims,
                 checkedTable,
-                rowWrite.map(each -> new RowWrite(each.table(), List.of(), false, false, false, each.sharesEpoch())));
+                rowWrite.map(each -> new RowWrite(
+                        each.table(),
+                        List.of(),
+                        false,
+                        false,
+                        false,
+                        each.sharesEpoch(),
+                        each.inserts(),
+                        each.keyValues())));
     }
 
     private static Optional<TableName> checkedTable(Write write, Declarations declarations) {

@@ -39,9 +39,9 @@ public final class UpdateCountRules {
                 resolved, (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table, setting));
     }
 
-    /** Whether a statement is a claim check; see {@link StatementRole#of}. */
-    public boolean checksClaim(ParsedSql sql, boolean isLocked) {
-        return StatementRole.of(sql, declarations, isLocked).check().isPresent();
+    /** Returns the claim check that a statement is; see {@link StatementRole#of}. */
+    public Optional<StatementRole.Check> claimCheck(ParsedSql sql, boolean isLocked) {
+        return StatementRole.of(sql, declarations, isLocked).check();
     }
 
     /** Whether any statement writes a fenced table, including by a plain insert. */

@@ -193,7 +193,8 @@ public final class MapperFiles {
                 false,
                 unread,
                 tags.stream().reduce(StatementDigest::and),
-                mapper.root().elements().stream().anyMatch(each -> each.name().startsWith("cache"))));
+                mapper.root().elements().stream().anyMatch(each -> each.name().startsWith("cache")),
+                element.name().equals("select")));
     }
 
     /**

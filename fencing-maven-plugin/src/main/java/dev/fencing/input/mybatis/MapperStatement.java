@@ -20,6 +20,7 @@ import java.util.Set;
  * @param unread set if a part of the statement could not be read
  * @param tags a digest of its dynamic tags, which becomes part of each finding's fingerprint
  * @param cached whether its mapper keeps the results of queries between transactions
+ * @param selects whether it is declared as a query. Any other returns no rows, and -1 as their count.
  */
 public record MapperStatement(
         String path,
@@ -29,18 +30,22 @@ public record MapperStatement(
         boolean runByHibernate,
         Optional<UnreadPart> unread,
         Optional<StatementDigest> tags,
-        boolean cached) {
+        boolean cached,
+        boolean selects) {
 
     public MapperStatement {
         variants = List.copyOf(variants);
     }
 
-    /** Returns the mappers that have a cache, and the methods whose statement is partly unread or has a rival. */
+    /**
+     * Returns the mappers and methods whose rows prove nothing: those with a cache, and those whose statement is partly
+     * unread, has a rival or is not declared as a query.
+     */
     public static Set<String> unreliable(List<MapperStatement> statements) {
         Set<String> seen = new HashSet<>();
         Set<String> found = new HashSet<>();
         for (MapperStatement each : statements) {
-            if (!seen.add(each.method) || each.unread.isPresent()) {
+            if (!seen.add(each.method) || each.unread.isPresent() || !each.selects) {
                 found.add(each.method);
             }
             if (each.cached) {

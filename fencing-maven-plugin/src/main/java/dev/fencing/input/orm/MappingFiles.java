@@ -105,6 +105,7 @@ public final class MappingFiles {
                 CUSTOM_SQL_ELEMENTS.contains(sql.name()),
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 false));
     }
 }

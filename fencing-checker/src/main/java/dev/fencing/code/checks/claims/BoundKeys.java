@@ -11,11 +11,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.proof.claim.RowKeys;
 import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.table.ClaimTable;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** Gives the keys of a statement the {@linkplain KeyNames names} of the Java values that are bound to them. */
 record BoundKeys(DeclaredSql declared, SqlUse use) {
@@ -60,38 +56,5 @@ record BoundKeys(DeclaredSql declared, SqlUse use) {
                                     : "");
                 })
                 .orElse(RowKeys.UNKNOWN));
-    }
-
-    /** For a call that loads entities by their id, or by the attributes in its name. */
-    static RowKeys ofFinder(MethodState body, Expression.Call call, ClaimTable table) {
-        List<String> criteria = criteria(call);
-        boolean isList = call.arguments().stream()
-                .anyMatch(each -> KeyNames.isCollection(body.types().type(each).name()));
-        boolean hasKey = !call.name().contains("By")
-                || criteria.contains("id")
-                || criteria.containsAll(table.keyColumns())
-                || (table.declaredKey().isEmpty()
-                        && !KeyNames.isCollection(body.types().type(call).name()));
-        List<String> names = call.arguments().stream()
-                .flatMap(each -> body.types().syntax().initialValue(each).orElse(each) instanceof Expression.New id
-                        ? Stream.concat(Stream.of(each), id.arguments().stream())
-                        : Stream.of(each))
-                .map(new KeyNames(body)::of)
-                .toList();
-        return new RowKeys(
-                table,
-                hasKey && !names.isEmpty() ? Map.of(RowKeys.ANY_COLUMN, names) : Map.of(),
-                isList,
-                Set.of(List.of(RowKeys.UNKNOWN)));
-    }
-
-    /** Returns the columns that a derived query such as {@code findByIdInAndStatus} requires to have given values. */
-    static List<String> criteria(Expression.Call call) {
-        String condition = call.name().replaceFirst("OrderBy.*", "").replaceFirst(".*?By", "");
-        return condition.matches(".*Or[A-Z].*")
-                ? List.of()
-                : Stream.of(condition.split("And(?=[A-Z])", -1))
-                        .map(each -> Names.snakeCase(Names.property("get" + each.replaceFirst("In$", ""))))
-                        .toList();
     }
 }

@@ -268,7 +268,11 @@ public final class ClaimEntityCheck {
                                         + SharedCounters.in(graph.module(), declarations)
                                                 .nextValues()
                                                 .getOrDefault(table.epochColumn(), epoch + " + 1"))
-                        + " where the row is free, and test its count."
+                        + " where the row is free, and test its count. Then read the job again by its key, and return that."
+                        + (mapped.filter(Entity::tracked).isPresent()
+                                ? " Put @Modifying(flushAutomatically = true, clearAutomatically = true) on the update, or JPA returns the entity with its old "
+                                        + value + "."
+                                : "")
                 : "Use " + (ManagedEntities.deletes(kind) ? "a delete" : "an update") + " query on " + entity
                         + " whose condition has " + epoch + " = :" + value
                         + ", or excludes claimed rows, and test its count.";

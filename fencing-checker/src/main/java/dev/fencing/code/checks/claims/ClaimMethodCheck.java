@@ -59,6 +59,9 @@ public final class ClaimMethodCheck {
 
     public void check(MethodState body, FileFindings findings) {
         new TicketCheck(body, declared, steps).check();
+        if (steps.hasTables()) {
+            new DroppedAnswers(body, declared, steps, summaries, lastAcknowledgements()).check();
+        }
         if (body.place().claims() && !body.code().isEmpty()) {
             new ClaimValues(body)
                     .traced()

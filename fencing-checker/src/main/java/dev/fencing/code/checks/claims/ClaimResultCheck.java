@@ -14,6 +14,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
+import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
@@ -84,6 +85,9 @@ final class ClaimResultCheck {
         if (body.problems().size() == earlier) {
             checkWon(results);
         }
+        if (body.problems().size() == earlier) {
+            OldEpochs.check(body, steps, summaries);
+        }
     }
 
     private void checkWon(List<ClaimPath> results) {
@@ -92,7 +96,18 @@ final class ClaimResultCheck {
                 .flatMap(path ->
                         path.value() instanceof ClaimValue.OtherRows rows ? Stream.of(rows.query()) : Stream.empty())
                 .min(order);
-        if (query.isPresent()) {
+        if (reads.stream()
+                .anyMatch(read -> read.query().kind() == EpochQuery.Kind.SESSION
+                        && query.equals(Optional.of(read.call().span())))) {
+            body.report(
+                    Rule.UnfencedClaim,
+                    query.orElseThrow(),
+                    "The value that the session remembers is not known to be the epoch that the claim has stored in this row.",
+                    "Claim one row, store its epoch as LAST_INSERT_ID("
+                            + claims.get(0).keys().table().epochColumn()
+                            + " + 1) or from a sequence, and read that value at once. Or read the epoch by the row's key, in the claim's transaction.");
+            return;
+        } else if (query.isPresent()) {
             body.report(
                     Rule.UnfencedClaim,
                     query.get(),
@@ -111,8 +126,10 @@ final class ClaimResultCheck {
                                 claim,
                                 method.name()
                                         + " may return the epoch of a row that this claim has not changed, so two workers can get the same epoch.",
-                                "Return or collect each job directly after its own claim, as in: if (rows == 1) return job;"
-                                        + " On every other path, such as after the last retry or a duplicate key, throw or return no job."));
+                                claims.stream().anyMatch(each -> each.output() == ClaimOutput.ANY_COUNT)
+                                        ? "The loser of this statement gets a count of 1 too. Create the row with INSERT IGNORE or ON CONFLICT DO NOTHING, and claim it with an UPDATE whose WHERE clause requires it to be free."
+                                        : "Return or collect each job directly after its own claim, as in: if (rows == 1) return job;"
+                                                + " On every other path, such as after the last retry or a duplicate key, throw or return no job."));
     }
 
     private void checkReadBack(List<ClaimSteps.Claim> before, ClaimSteps.Read read) {

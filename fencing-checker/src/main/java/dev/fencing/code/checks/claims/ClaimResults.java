@@ -3,43 +3,46 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.code.checks.claims.ClaimPath.Outcome;
 import dev.fencing.code.checks.claims.ClaimValue.Plain;
 import dev.fencing.code.checks.claims.ClaimValue.Range;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.value.Callee;
+import dev.fencing.code.summary.NoRow;
 import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.proof.claim.RowKeys;
-import java.util.List;
 import java.util.Optional;
 
-/** Determines what a library, mapper or repository returns for a claim statement. */
+/** Gives a claim statement its result on each path; see {@link NoRow}. */
 record ClaimResults(MethodState body, ClaimSteps.Claim claim) {
 
     /** Returns nothing if the call throws. */
     Optional<ClaimValue> of(Outcome outcome) {
         boolean isLost = outcome == Outcome.NONE;
-        String method = claim.call().name();
-        String type = ClaimSteps.callee(body, claim.call()).map(Callee::result).orElse("int");
-        List<Operation.Outcome> kinds = body.executedBy(claim.call()).stream()
-                .map(MethodState.Execution::outcome)
-                .toList();
         if (claim.output() == ClaimOutput.ANY_ROWS) {
             return Optional.of(new ClaimValue.OtherRows(claim.call().span()));
-        } else if (kinds.contains(Operation.Outcome.ROWS)) {
-            ClaimValue none = EmptyRows.executesForRowOrNull(method) ? Plain.NULL : Plain.EMPTY;
-            return isLost && EmptyRows.executesForOneRow(method)
-                    ? Optional.empty()
-                    : Optional.of(isLost ? none : Plain.WON);
-        } else if (kinds.contains(Operation.Outcome.FLAG) || kinds.contains(Operation.Outcome.NOTHING)) {
-            return Optional.of(Plain.UNKNOWN);
-        } else if (Names.unboxed(type).equals("boolean")) {
-            return Optional.of(ClaimValue.of(!isLost));
-        } else if (claim.output() == ClaimOutput.COUNT) {
-            return Optional.of(count(outcome));
         }
-        return Optional.of(!isLost ? Plain.WON : Containers.isContainer(type) ? Plain.EMPTY : Plain.NULL);
+        return Optional.ofNullable(
+                switch (withoutRow()) {
+                    case ZERO, WRAPPED_ZERO -> isLost || !claim.output().hasRows() ? count(outcome) : Plain.WON;
+                    case FALSE -> ClaimValue.of(!isLost);
+                    case NULL -> isLost ? Plain.NULL : Plain.WON;
+                    case EMPTY, EMPTY_CURSOR -> isLost ? Plain.EMPTY : Plain.WON;
+                    case CONVERTED -> isLost ? Plain.UNKNOWN : Plain.WON;
+                    case EXCEPTION -> isLost ? null : Plain.WON;
+                    // MySQL counts 2 for an upsert that has changed its row, and at most 1 for one that has not.
+                    case ANYTHING ->
+                        isLost
+                                        && claim.output() == ClaimOutput.ANY_COUNT
+                                        && claim.keys().selectsOneRow()
+                                ? new Range(0, 1, false)
+                                : Plain.UNKNOWN;
+                });
+    }
+
+    private NoRow withoutRow() {
+        return body.executedBy(claim.call()).stream()
+                .map(each -> NoRow.ofLibrary(body.types(), claim.call(), each.outcome(), claim.output()))
+                .reduce((one, other) -> one == other ? one : NoRow.ANYTHING)
+                .or(() -> ClaimSteps.callee(body, claim.call())
+                        .map(callee -> NoRow.ofDeclared(body.module(), callee, claim.output())))
+                .orElse(NoRow.ANYTHING);
     }
 
     private ClaimValue count(Outcome outcome) {

@@ -6,7 +6,6 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.locks.Locks;
-import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.EpochTypes;
@@ -30,7 +29,6 @@ import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
@@ -40,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,7 +59,8 @@ final class ClaimSteps {
             List<SqlUse> uses,
             Set<String> tickets,
             RowKeys keys,
-            ClaimOutput output) {}
+            ClaimOutput output,
+            Set<String> inSession) {}
 
     /**
      * A call that reads the epoch, itself or in its callee.
@@ -95,6 +95,7 @@ final class ClaimSteps {
     private final Declarations declarations;
     private final EntityQueries queries;
     private final MethodSummaries summaries;
+    private final Predicate<Callee> inserting;
     private final IdentityHashMap<MethodState, Steps> known = new IdentityHashMap<>();
 
     ClaimSteps(DeclaredSql declared, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
@@ -103,6 +104,20 @@ final class ClaimSteps {
         this.declarations = declarations;
         this.queries = queries;
         this.summaries = summaries;
+        this.inserting = summaries.reaching(callee -> inserts(declared.uses(callee))
+                || summaries.bodies(callee).stream().anyMatch(body -> inserts(body.uses())));
+    }
+
+    /** Whether a call, or one of its callees, inserts into any table. */
+    boolean mayInsert(MethodState body, Expression call) {
+        return inserts(new ClaimValues(body).executedBy(call))
+                || callee(body, call).filter(inserting).isPresent();
+    }
+
+    private boolean inserts(List<SqlUse> uses) {
+        return uses.stream()
+                .flatMap(declared::texts)
+                .anyMatch(text -> text.tokens().is(0, "INSERT"));
     }
 
     boolean hasTables() {
@@ -161,7 +176,8 @@ final class ClaimSteps {
                                     List.of(),
                                     tickets(arguments(call, values)),
                                     names.at(call, claim.keys()),
-                                    claim.output()));
+                                    claim.output(),
+                                    claim.inSession()));
                 }
                 for (Read read : mayReturnEpoch(callee) ? inner.reads() : List.<Read>of()) {
                     found.reads()
@@ -180,17 +196,10 @@ final class ClaimSteps {
             }
         });
         if (found.reads().size() == reads) {
-            loadedTable(body, call)
-                    .map(table -> BoundKeys.ofFinder(body, call, table))
-                    .ifPresent(keys -> found.reads()
-                            .add(new Read(
-                                    call,
-                                    new EpochQuery(EpochQuery.Kind.ROW, Set.of(), Map.of()),
-                                    BoundKeys.criteria(call)
-                                            .contains(keys.table().epochColumn()),
-                                    tickets(arguments(call, values)),
-                                    keys,
-                                    keys.selectsOneRow())));
+            GeneratedQuery.of(body, call, declarations)
+                    .filter(any -> found.claims().stream()
+                            .noneMatch(each -> each.call().span().equals(call.span())))
+                    .ifPresent(query -> found.reads().add(query.read(values)));
         }
     }
 
@@ -202,8 +211,7 @@ final class ClaimSteps {
     private List<Steps> inCallee(MethodState body, Expression.Call call, Callee callee) {
         Steps annotated = new Steps();
         for (SqlUse use : declared.uses(callee)) {
-            WriteContext context =
-                    WriteContext.NONE.with(List.of(), (name, ordinal) -> parameter(body, callee, use, name, ordinal));
+            WriteContext context = contextOf(body, callee, use);
             addStatement(
                     call, use, List.of(), context, keys -> new BoundKeys(declared, use).in(callee, keys), annotated);
         }
@@ -227,7 +235,8 @@ final class ClaimSteps {
                                 uses,
                                 tickets(claim.stored().values().stream()),
                                 bound.apply(claim.keys()),
-                                claim.output())));
+                                claim.output(),
+                                claim.inSession())));
         Search<Boolean> ends = (statements, text, values) -> List.of(statements.endsClaim(text, values));
         in(use, context, ClaimStatements::acknowledgementsIn)
                 .forEach(keys -> found.acknowledgements()
@@ -270,6 +279,10 @@ final class ClaimSteps {
                 });
     }
 
+    static WriteContext contextOf(MethodState body, Callee callee, SqlUse use) {
+        return WriteContext.NONE.with(List.of(), (name, ordinal) -> parameter(body, callee, use, name, ordinal));
+    }
+
     /** Identifies a parameter of a statement in an annotation by the method parameter that is bound to it. */
     private static Optional<BoundValue> parameter(
             MethodState body, Callee callee, SqlUse use, String name, int ordinal) {
@@ -305,22 +318,6 @@ final class ClaimSteps {
                 Map.of());
     }
 
-    private Optional<ClaimTable> loadedTable(MethodState body, Expression.Call call) {
-        boolean loads = call.name().matches("(find|get|read|query)([A-Z].*)?")
-                && (!call.arguments().isEmpty() || call.name().startsWith("find"))
-                && call.receiver()
-                        .filter(each -> body.types().type(each).isContainer())
-                        .isEmpty();
-        return !loads
-                ? Optional.empty()
-                : Entities.of(body.module())
-                        .of(body.types().type(call).content().name())
-                        .stream()
-                        .flatMap(entity -> entity.rows().stream())
-                        .flatMap(table -> declarations.claim(table).stream())
-                        .findFirst();
-    }
-
     /** The call may stand for a method reference. */
     static Optional<Callee> callee(MethodState body, Expression call) {
         return body.site(call)
@@ -343,7 +340,7 @@ final class ClaimSteps {
         return call.arguments().stream().map(argument -> values.of(argument, List.of()));
     }
 
-    private static Set<String> tickets(Stream<BoundValue> values) {
+    static Set<String> tickets(Stream<BoundValue> values) {
         return values.filter(value -> value.kind() == BoundValue.Kind.UNIQUE)
                 .map(BoundValue::identity)
                 .collect(Collectors.toSet());

@@ -23,6 +23,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.proof.claim.RowKeys;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -109,6 +110,28 @@ public final class LastAcknowledgements {
                                                 || (Names.parent(name).equals(element)
                                                         && keys.values()
                                                                 .containsKey(Names.snakeCase(Names.simple(name))))));
+    }
+
+    /** Whether nothing commits with a call, and no work of its job follows it. */
+    boolean endsJob(MethodState body, Expression call) {
+        return endsAfter(body, call, new Passed(false, false, false));
+    }
+
+    /** Whether work follows a call in its iteration, callback or method. */
+    boolean hasWorkInIteration(MethodState body, Expression call) {
+        BodySyntax syntax = body.types().syntax();
+        Statement iteration = Stream.concat(
+                        syntax.nodes(Statement.Loop.class).map(Statement.Loop::body),
+                        syntax.nodes(Expression.Lambda.class).map(Expression.Lambda::body))
+                .filter(each -> each.span().contains(call.span()))
+                .max(Comparator.comparingInt(each -> each.span().start()))
+                .orElse(body.code().get(0));
+        Statement code = syntax.enclosingClosure(call).orElse(null) instanceof Expression.Lambda lambda
+                ? lambda.body()
+                : body.code().get(0);
+        return new FollowingCode(call.span(), loop -> true, each -> false)
+                .in(code, false).stream()
+                        .anyMatch(each -> iteration.span().contains(each.span()) && work.isIn(body, each, call));
     }
 
     private boolean isLastInCallers(Member mapper) {

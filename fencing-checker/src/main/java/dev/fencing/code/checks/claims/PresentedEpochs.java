@@ -23,6 +23,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.check.StatementRole;
 import dev.fencing.rule.context.Origins;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.Expansion;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -124,7 +126,7 @@ public final class PresentedEpochs {
             return true;
         }
         List<Member> bodies = Lambdas.of(module).allBodies(callee);
-        List<SqlUse> statements = declared.uses(callee);
+        List<SqlUse> statements = declared.withDerived(callee);
         if (bodies.isEmpty() && statements.isEmpty()) {
             return callee.isFencedWrite() || passesOnInBytecode(key);
         }
@@ -204,18 +206,30 @@ public final class PresentedEpochs {
                 .signature(key.callee())
                 .filter(any -> key.position() != EpochResults.RECEIVER)
                 .map(member -> member.method().parameters().get(key.position()).span());
-        return bound(use)
-                        .anyMatch(each ->
-                                each.source() instanceof Source.Claim && parameter.equals(Optional.of(each.at())))
-                && isFence(use, WriteContext.NONE);
+        Predicate<SqlUse.Bound> isParameter = each -> parameter.equals(Optional.of(each.at()));
+        return lockedBy(use).anyMatch(isParameter)
+                || (bound(use).filter(isParameter).anyMatch(each -> each.source() instanceof Source.Claim)
+                        && isFence(use, WriteContext.NONE));
     }
 
     /** The insert of a new job is no fence, and neither is a finder, unless it locks the row of a claim. */
     private boolean isFence(SqlUse use, WriteContext context) {
         return sql.areFenced(use)
-                || declared.texts(use).anyMatch(text -> sql.checksClaim(use, text))
+                || declared.texts(use)
+                        .anyMatch(text -> sql.claimCheck(use, text).isPresent())
                 || Expansion.of(use.text()).stream()
                         .anyMatch(each -> sql.matters(use, each, context, WriteContext.NONE));
+    }
+
+    /** Returns the epoch by which a query locks a job. Unlike that of an update, it needs no annotation. */
+    private Stream<SqlUse.Bound> lockedBy(SqlUse use) {
+        return declared.texts(use)
+                .filter(text -> text.writes().isEmpty())
+                .flatMap(text -> sql
+                        .claimCheck(use, text)
+                        .map(StatementRole.Check::epoch)
+                        .flatMap(epoch -> use.bound(epoch.name(), epoch.ordinal(), Placeholders.in(text)))
+                        .stream());
     }
 
     private Stream<SqlUse.Bound> bound(SqlUse use) {

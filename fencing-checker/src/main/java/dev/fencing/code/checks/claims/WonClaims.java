@@ -308,9 +308,36 @@ final class WonClaims {
                                 .filter(over -> keys.names().anyMatch(name -> name.startsWith(over)))
                                 .isPresent());
         boolean isOwn = read.query().kind() == EpochQuery.Kind.SESSION
-                || isOnlyRow
-                || last(path).anyMatch(claim -> keys.isWithin(claim.keys()));
+                ? last(path).allMatch(claim -> isLeftInSession(claim, read))
+                : isOnlyRow || last(path).anyMatch(claim -> keys.isWithin(claim.keys()));
         return path.hasWon() && isOwn && !skipsKeys ? Plain.WON : new ClaimValue.OtherRows(at);
+    }
+
+    /** The session remembers one value. The next claim of a loop or batch replaces it, and so does a generated key. */
+    private boolean isLeftInSession(ClaimSteps.Claim claim, ClaimSteps.Read read) {
+        Span from = claim.call().span();
+        Span to = read.call().span();
+        boolean isOfLast = claim.call().name().matches("batch.*|.*Batch")
+                || (KeyNames.isCollection(
+                                body.qualified(body.types().member().method().result()))
+                        && Stream.concat(
+                                        body.types()
+                                                .syntax()
+                                                .nodes(Statement.Loop.class)
+                                                .map(Statement::span),
+                                        body.types()
+                                                .syntax()
+                                                .enclosingClosures(claim.call())
+                                                .map(Expression::span))
+                                .anyMatch(each -> each.contains(from) && !each.contains(to)));
+        return !isOfLast
+                && claim.inSession().containsAll(read.query().labels())
+                && body.calls().keySet().stream()
+                        .filter(call -> from.end() < call.span().end()
+                                && call.span().end() < to.end()
+                                && claimIn(call.span()).isEmpty())
+                        .noneMatch(call ->
+                                read.query().labels().contains("last_insert_id") && steps.mayInsert(body, call));
     }
 
     private boolean selectsWonKeys(ClaimSteps.Read read, ClaimPath path) {

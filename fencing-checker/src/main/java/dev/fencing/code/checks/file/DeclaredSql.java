@@ -2,6 +2,7 @@ package dev.fencing.code.checks.file;
 
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.models.orm.LockedQueries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Parameter;
@@ -47,6 +48,21 @@ public record DeclaredSql(ProgramIndex module, Map<String, List<SqlSource>> mapp
             }
         });
         return uses;
+    }
+
+    /** The same, or else the locking query that Spring Data derives from the method's name. */
+    public List<SqlUse> withDerived(Callee callee) {
+        List<SqlUse> uses = uses(callee);
+        return !uses.isEmpty()
+                ? uses
+                : module
+                        .methods()
+                        .signature(callee)
+                        .filter(LockedQueries::isLocked)
+                        .flatMap(method -> LockedQueries.derived(module, method)
+                                .map(query -> bound(method, SqlText.of(query), Operation.Language.ENTITIES)))
+                        .stream()
+                        .toList();
     }
 
     /** Binds the parameters of a method to a statement that it runs. */

@@ -1,0 +1,98 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.locks.Locks;
+import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.BodyCalls;
+import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteContext;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Reports two results that are no acknowledgement's, and that need a test only because work follows: that of a method
+ * which locks its job, and the count of a reaper that ends a claim which it has seen.
+ */
+record DroppedAnswers(
+        MethodState body,
+        DeclaredSql declared,
+        ClaimSteps steps,
+        MethodSummaries summaries,
+        LastAcknowledgements last) {
+
+    void check() {
+        if (body.place().method().isEmpty()
+                || body.code().isEmpty()
+                || body.place().claims()) {
+            return;
+        }
+        for (Expression call : body.callsInOrder()) {
+            if (isOfLock(call) && !last.endsJob(body, call)) {
+                body.report(
+                        Rule.FencedResultIgnored,
+                        call.span(),
+                        "The result of '" + Trees.methodOf(call)
+                                + "' tells whether its claim check has found the job, but the worker goes on without testing it.",
+                        "Return or throw if it has not.");
+            } else if (reaps(call) && isIgnored(call) && last.hasWorkInIteration(body, call)) {
+                body.report(
+                        Rule.FencedResultIgnored,
+                        call.span(),
+                        "The count of this update is not tested, so the work after it also runs if the holder or another reaper was faster.",
+                        "Do that work only if the count is 1.");
+            }
+        }
+    }
+
+    private boolean isOfLock(Expression call) {
+        return body
+                .site(call)
+                .filter(summaries::sharesClaim)
+                .flatMap(CallSite::callee)
+                .filter(callee -> Callee.COUNTS.contains(callee.result()))
+                .filter(any -> new BodyCalls(body, summaries, use -> false, (site, at) -> false)
+                                .summary(call)
+                                .result()
+                                .isEmpty()
+                        && isIgnored(call))
+                .stream()
+                .flatMap(callee -> body.module().methods().bodies(callee).stream())
+                .anyMatch(Locks.of(body.module())::reportsMissedCheck);
+    }
+
+    private boolean reaps(Expression call) {
+        ClaimSteps.Search<Boolean> search =
+                (statements, text, context) -> List.of(statements.endsSeenClaim(text, context));
+        return Stream.concat(
+                        body.executedBy(call).stream()
+                                .filter(each -> each.outcome() == Operation.Outcome.COUNT)
+                                .flatMap(each -> steps.in(
+                                        each.use(), ClaimContext.of(body, each.use(), WriteContext.NONE), search)),
+                        body
+                                .site(call)
+                                .flatMap(CallSite::callee)
+                                .filter(callee -> !callee.answers()
+                                        && !body.types().syntax().isUsed(call))
+                                .stream()
+                                .flatMap(callee -> declared.uses(callee).stream()
+                                        .flatMap(
+                                                use -> steps.in(use, ClaimSteps.contextOf(body, callee, use), search))))
+                .anyMatch(reaps -> reaps);
+    }
+
+    private boolean isIgnored(Expression call) {
+        BodyCalls facts = new BodyCalls(body, summaries, use -> false, (site, at) -> true);
+        facts.assumeCount(call);
+        return ResultAnalysis.of(body.code().get(0), facts).defects().stream()
+                .anyMatch(defect -> defect.kind() == ResultAnalysis.Kind.IGNORED
+                        && defect.at().equals(call.span()));
+    }
+}

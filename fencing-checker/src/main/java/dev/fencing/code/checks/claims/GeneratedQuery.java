@@ -1,0 +1,141 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.locks.LockedValues;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.proof.claim.EpochQuery;
+import dev.fencing.proof.claim.RowKeys;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.Declarations;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A call for which a library generates a query of a claim table. Its types show that, whatever its name is.
+ *
+ * @param columns those that it requires to have given values, as far as they are known
+ * @param values the values by which it selects
+ */
+record GeneratedQuery(
+        MethodState body, Expression.Call call, ClaimTable table, List<String> columns, List<Expression> values) {
+
+    static Optional<GeneratedQuery> of(MethodState body, Expression.Call call, Declarations declarations) {
+        return rowType(body, call).flatMap(Entities.of(body.module())::ofRows).stream()
+                .flatMap(entity -> entity.rows().stream())
+                .flatMap(table -> declarations.claim(table).stream())
+                .findFirst()
+                .map(table -> of(body, call, table));
+    }
+
+    /** Returns the class of the objects that a library loads for a call. */
+    static Optional<String> rowType(MethodState body, Expression.Call call) {
+        TypedBody typed = CallGraph.of(body.module()).body(body.types().member());
+        StaticType result = typed.type(call).content();
+        Optional<StaticType> stored = typed.stored(typed.type(typed.receiver(call)));
+        boolean isOfDatabase = stored.isPresent()
+                || typed.targets(call).stream().anyMatch(each -> !each.hasBody() || each.isCompiled())
+                || Libraries.ALL.accessesDatabase(typed.owner(call))
+                || body.module().withSupertypes(typed.owner(call)).stream()
+                        .anyMatch(type -> ManagedEntities.isFinder(type, call.name()));
+        if (!isOfDatabase
+                || typed.targetsWithBody(call).stream().anyMatch(each -> !each.isCompiled())
+                || typed.operations(call).stream()
+                        .anyMatch(each -> each instanceof Operation.Passes
+                                || each instanceof Operation.WritesOwn
+                                || each instanceof Operation.WritesEntity)
+                || call.arguments().stream().anyMatch(Trees::isFunction)
+                || !typed.syntax().isUsed(call)) {
+            return Optional.empty();
+        }
+        // Without a class path, only the receiver shows what an inherited method returns.
+        return Containers.isValue(result.name())
+                        || body.module().type(result.name()).isPresent()
+                        || stored.isEmpty()
+                ? Optional.of(result.name())
+                : stored.map(StaticType::name);
+    }
+
+    ClaimSteps.Read read(LockedValues traced) {
+        RowKeys keys = keys();
+        return new ClaimSteps.Read(
+                call,
+                new EpochQuery(EpochQuery.Kind.ROW, Set.of(), Map.of()),
+                columns.contains(table.epochColumn()),
+                ClaimSteps.tickets(values.stream().map(each -> traced.of(each, List.of()))),
+                keys,
+                keys.selectsOneRow());
+    }
+
+    private static GeneratedQuery of(MethodState body, Expression.Call call, ClaimTable table) {
+        BodySyntax syntax = body.types().syntax();
+        List<Expression.Call> steps = Stream.concat(Stream.of(syntax.lastOfChain(call)), call.arguments().stream())
+                .flatMap(syntax::chain)
+                .filter(Expression.Call.class::isInstance)
+                .map(Expression.Call.class::cast)
+                .toList();
+        List<Expression.Call> equalities = steps.stream()
+                .filter(each -> each.name().equals("eq") && each.arguments().size() == 2)
+                .toList();
+        if (equalities.isEmpty() || steps.stream().anyMatch(each -> each.name().equals("or"))) {
+            return new GeneratedQuery(body, call, table, criteria(call, table), call.arguments());
+        }
+        return new GeneratedQuery(
+                body,
+                call,
+                table,
+                equalities.stream()
+                        .map(each -> each.arguments().get(0))
+                        .map(column -> column instanceof Expression.Text text
+                                ? text.text().text()
+                                : Names.snakeCase(Names.property(Trees.methodOf(column))))
+                        .toList(),
+                equalities.stream().map(each -> each.arguments().get(1)).toList());
+    }
+
+    /** Returns the columns of a derived query such as {@code findByIdInAndStatus}. Any other is given its key. */
+    private static List<String> criteria(Expression.Call call, ClaimTable table) {
+        if (!call.name().contains("By")) {
+            return table.keyColumns();
+        }
+        String condition = call.name().replaceFirst("OrderBy.*", "").replaceFirst(".*?By", "");
+        return condition.matches(".*Or[A-Z].*")
+                ? List.of()
+                : Stream.of(condition.split("And(?=[A-Z])", -1))
+                        .map(each -> Names.snakeCase(Names.property("get" + each.replaceFirst("In$|(?<=^Id)s$", ""))))
+                        .toList();
+    }
+
+    private RowKeys keys() {
+        boolean isList = values.stream()
+                .anyMatch(each -> KeyNames.isCollection(body.types().type(each).name()));
+        boolean hasKey = columns.contains("id")
+                || columns.containsAll(table.keyColumns())
+                || (table.declaredKey().isEmpty()
+                        && !KeyNames.isCollection(body.types().type(call).name()));
+        List<String> names = values.stream()
+                .flatMap(each -> body.types().syntax().initialValue(each).orElse(each) instanceof Expression.New id
+                        ? Stream.concat(Stream.of(each), id.arguments().stream())
+                        : Stream.of(each))
+                .map(new KeyNames(body)::of)
+                .toList();
+        return new RowKeys(
+                table,
+                hasKey && !names.isEmpty() ? Map.of(RowKeys.ANY_COLUMN, names) : Map.of(),
+                isList,
+                Set.of(List.of(RowKeys.UNKNOWN)));
+    }
+}

@@ -1,0 +1,175 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.orm.PersistenceContexts;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.proof.claim.EpochQuery;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the calls in and below a claim method whose rows have the epoch from before the claim. Those are the earlier
+ * queries, and the later ones that JPA answers with an entity which it already has: no update refreshes that.
+ */
+final class OldRows {
+
+    /** One call of a method, below the claim method. */
+    record Run(MethodState body, @Nullable Run caller, Expression.@Nullable Call call) {
+
+        List<Span> pathTo(Expression code) {
+            return Stream.concat(
+                            caller == null || call == null ? Stream.empty() : caller.pathTo(call).stream(),
+                            Stream.of(code.span()))
+                    .toList();
+        }
+
+        private boolean isWithin(MethodState other) {
+            return body.types().member().equals(other.types().member()) || (caller != null && caller.isWithin(other));
+        }
+    }
+
+    /** Why a row is old. */
+    enum Cause {
+        READ_BEFORE,
+        CACHED
+    }
+
+    private final ClaimSteps steps;
+    private final MethodSummaries summaries;
+    private final Map<List<Span>, Cause> old = new HashMap<>();
+    private boolean hasClaimed;
+    private boolean hasOldEntity;
+    private boolean isRenewed;
+
+    OldRows(Run method, ClaimSteps steps, MethodSummaries summaries) {
+        this.steps = steps;
+        this.summaries = summaries;
+        visit(method, false);
+    }
+
+    /** Whether the code refreshes an object, or assigns its epoch. Where it was read then says nothing. */
+    boolean mayBeRenewed() {
+        return isRenewed;
+    }
+
+    Optional<Cause> at(Run run, Expression call) {
+        return Optional.ofNullable(old.get(run.pathTo(call)));
+    }
+
+    Stream<Run> callees(Run run, Expression.Call call) {
+        return ClaimSteps.callee(run.body(), call).stream()
+                .flatMap(callee -> summaries.bodies(callee).stream())
+                .filter(body -> !run.isWithin(body))
+                .map(body -> new Run(body, run, call));
+    }
+
+    private void visit(Run run, boolean hasOuterTransaction) {
+        MethodState body = run.body();
+        CallGraph graph = CallGraph.of(body.module());
+        TypedBody typed = graph.body(body.types().member());
+        boolean hasTransaction = hasOuterTransaction
+                || new DeclaredTransactions(graph).written(typed.member()).isPresent();
+        isRenewed |= typed.syntax().expressions().stream().anyMatch(each -> storesEpoch(body.module(), typed, each));
+        ClaimSteps.Steps here = steps.of(body);
+        for (Expression.Call call : typed.syntax().calls().stream()
+                .sorted(Comparator.comparingInt(each -> each.span().end()))
+                .toList()) {
+            Budget.spend(50);
+            boolean claims =
+                    here.claims().stream().anyMatch(each -> each.call().span().equals(call.span()));
+            Optional<ClaimSteps.Read> read = here.reads().stream()
+                    .filter(each -> each.call().span().equals(call.span()))
+                    .findFirst();
+            boolean hasRow = Stream.concat(call.receiver().stream(), call.arguments().stream())
+                    .anyMatch(each -> isRow(body, typed.type(each)));
+            if (typed.targetsWithBody(call).isEmpty() || !body.executedBy(call).isEmpty()) {
+                // MyBatis can store a generated value in the argument.
+                isRenewed |= (claims && hasRow)
+                        || (ManagedEntities.isSession(typed.owner(call))
+                                && call.name().equals("refresh"));
+                hasClaimed |= claims;
+                if (claims || read.filter(OldRows::returnsStoredEpoch).isPresent()) {
+                    // A ticket finds its row in any transaction. Any other query needs that of the claim.
+                    load(
+                            run,
+                            call,
+                            hasTransaction
+                                    || read.filter(each -> each.tickets().isEmpty())
+                                            .isPresent());
+                }
+                hasOldEntity &= !PersistenceContexts.isClearedBy(typed, call);
+            } else if ((claims || read.isPresent() || hasRow || hasOldEntity)
+                    && !call.name().equals(BodySyntax.CONSTRUCTOR)) {
+                callees(run, call).forEach(callee -> visit(callee, hasTransaction));
+            }
+        }
+    }
+
+    /** A query, or its row mapper, may compute the epoch that the claim will store. */
+    private static boolean returnsStoredEpoch(ClaimSteps.Read read) {
+        return (read.query().kind() == EpochQuery.Kind.ROW
+                        || !read.query().labels().isEmpty())
+                && read.call().arguments().stream()
+                        .filter(Trees::isFunction)
+                        .flatMap(mapper -> Trees.find(mapper, Expression.Concatenation.class))
+                        .findAny()
+                        .isEmpty();
+    }
+
+    private void load(Run run, Expression.Call call, boolean sharesContext) {
+        boolean isManaged = GeneratedQuery.rowType(run.body(), call)
+                .flatMap(Entities.of(run.body().module())::of)
+                .filter(Entities.Entity::tracked)
+                .isPresent();
+        if (!hasClaimed) {
+            old.put(run.pathTo(call), Cause.READ_BEFORE);
+            hasOldEntity |= isManaged;
+        } else if (isManaged && hasOldEntity && sharesContext) {
+            old.put(run.pathTo(call), Cause.CACHED);
+        }
+    }
+
+    static boolean isRow(MethodState body, StaticType type) {
+        EpochObjects objects = new EpochObjects(body.module());
+        return objects.carries(type)
+                || objects.fields(type.content().name())
+                        .anyMatch(each -> EpochTypes.of(body.module()).isEpochColumn(each.field()));
+    }
+
+    static boolean isEpoch(ProgramIndex module, KnownField field) {
+        return EpochTypes.of(module).isEpochColumn(field.field())
+                || new EpochObjects(module)
+                        .epochFields(field.in().type().qualifiedName())
+                        .contains(field.field().name());
+    }
+
+    private static boolean storesEpoch(ProgramIndex module, TypedBody body, Expression code) {
+        return Trees.changedBy(code)
+                .or(() -> Optional.of(code)
+                        .filter(any -> code instanceof Expression.Call setter
+                                && setter.arguments().size() == 1))
+                .flatMap(body::field)
+                .filter(field -> isEpoch(module, field))
+                .isPresent();
+    }
+}

@@ -1,0 +1,83 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.resolve.Member;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.ClaimTable;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the checks that are given the epoch of a claim which has been rolled back. The next claim gets that epoch too.
+ */
+final class RolledBackClaims implements Goal {
+
+    final List<WorkerFaults.Fault> faults = new ArrayList<>();
+
+    private final TransactionModel model;
+    private final Predicate<ClaimTable> repeatsEpochs;
+    private final Set<ConnectionId> claiming = new HashSet<>();
+
+    RolledBackClaims(TransactionModel model, Predicate<ClaimTable> repeatsEpochs) {
+        this.model = model;
+        this.repeatsEpochs = repeatsEpochs;
+    }
+
+    @Override
+    public boolean isReachedFrom(Member member) {
+        return model.claimMethods().areReachedFrom(member);
+    }
+
+    @Override
+    public boolean needs(Member callee, State state) {
+        return state.marks().contains(new Mark.RolledBack()) && model.has(callee, Effect.CHECKS);
+    }
+
+    @Override
+    public State.Result claimed(State.Result result) {
+        State state = result.state()
+                .unmarked(Mark.RolledBack.class::isInstance)
+                .replacing(
+                        value -> value.has(Tracked.Taint.UNCOMMITTED),
+                        value -> value.without(Tracked.Taint.UNCOMMITTED));
+        return state.transactions().keySet().stream()
+                .filter(claiming::contains)
+                .findFirst()
+                .map(connection -> state.marked(new Mark.Uncommitted(connection))
+                        .giving(result.value().tainted(Set.of(Tracked.Taint.UNCOMMITTED))))
+                .orElse(state.giving(result.value()));
+    }
+
+    @Override
+    public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+        SourceCalls.Invocation call = statement.call();
+        Interpreter run = statement.run();
+        if (Stream.concat(run.active().stream(), call.targets().stream()).anyMatch(model::claims)) {
+            claiming.add(statement.connection());
+            return result;
+        }
+        for (ExecutedSql.Sql text : statement.texts()) {
+            text.role()
+                    .check()
+                    .filter(check -> result.state().marks().contains(new Mark.RolledBack())
+                            && repeatsEpochs.test(check.table())
+                            && statement
+                                    .values(text, List.of(check.epoch()), result.state())
+                                    .get(0)
+                                    .has(Tracked.Taint.UNCOMMITTED))
+                    .ifPresent(
+                            check -> faults.add(
+                                    new WorkerFaults.Fault(
+                                            Rule.EpochNotFromClaim,
+                                            new Position(run.first, run.root(call.frame(), call.call())),
+                                            new Position(call.frame().member(), call.span()),
+                                            model.sql.tableOf(check.table()),
+                                            "This uses the epoch of a claim that may have been rolled back. The next claim of the job gets the same epoch, so a stale worker would change its successor's row.",
+                                            "Commit the claim in a transaction of its own before the work begins, or take its epoch from a sequence.")));
+        }
+        return result;
+    }
+}

@@ -1,0 +1,22 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+
+/** Recognises the calls that empty JPA's persistence context. */
+public final class PersistenceContexts {
+
+    private PersistenceContexts() {}
+
+    /** Whether a call may detach entities, so that their changes are lost and the next query loads them again. */
+    public static boolean isClearedBy(TypedBody body, Expression.Call call) {
+        return (ManagedEntities.isSession(body.owner(call)) && ManagedEntities.detaches(call.name()))
+                || body.targets(call).stream()
+                        .flatMap(each -> each.method().annotations().stream())
+                        .anyMatch(each -> each.value("clearAutomatically")
+                                .filter(value -> !Trees.isLiteral(value, "false"))
+                                .isPresent());
+    }
+}

@@ -1,0 +1,128 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.EmptyRows;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.results.Fact;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.value.Callee;
+import dev.fencing.proof.claim.ClaimOutput;
+
+/**
+ * What a call gives if its statement finds no row. Rejected writes, lost claims and failed claim checks all take their
+ * answer from here, and only translate it to their own kind of value.
+ */
+public enum NoRow {
+    ZERO,
+    /** A count of 0, perhaps in an array or a future. */
+    WRAPPED_ZERO,
+    FALSE,
+    NULL,
+    /** An empty list or optional. */
+    EMPTY,
+    EMPTY_CURSOR,
+    /** Whatever a callback, or a method that is not described, makes of an empty result. */
+    CONVERTED,
+    EXCEPTION,
+    /** A value that it may also give with a row, and that therefore proves nothing. */
+    ANYTHING;
+
+    /** For a library's method that is given the SQL. */
+    public static NoRow ofLibrary(
+            BodyTypes types, Expression.Call call, Operation.Outcome outcome, ClaimOutput output) {
+        if (outcome == Operation.Outcome.COUNT && (output == ClaimOutput.COUNT || output == ClaimOutput.CHANGED_ROWS)) {
+            if (isFlag(types.type(call).name())) {
+                return FALSE;
+            }
+            return output == ClaimOutput.COUNT && StatementApis.returnsOneCount(call.name()) ? ZERO : WRAPPED_ZERO;
+        } else if (outcome != Operation.Outcome.ROWS
+                || output == ClaimOutput.ANY_ROWS
+                || output == ClaimOutput.ANY_COUNT) {
+            return ANYTHING;
+        } else if (output == ClaimOutput.ROW_WITH_COUNT) {
+            return call.name().equals("queryForObject")
+                            && call.arguments().stream().anyMatch(Expression.ClassLiteral.class::isInstance)
+                    ? ZERO
+                    : ANYTHING;
+        }
+        return switch (EmptyRows.rowsOf(call.name(), mapsEachRow(types, call))) {
+            case ALL -> EMPTY;
+            case CURSOR -> EMPTY_CURSOR;
+            case ONE -> EXCEPTION;
+            case ONE_OR_NULL -> NULL;
+            case UNKNOWN -> CONVERTED;
+        };
+    }
+
+    /** For a method of a mapper or repository. */
+    public static NoRow ofDeclared(ProgramIndex module, Callee method, ClaimOutput output) {
+        String type = method.result();
+        if (output == ClaimOutput.ANY_COUNT || output == ClaimOutput.ANY_ROWS) {
+            return ANYTHING;
+        } else if (output == ClaimOutput.COUNT) {
+            return ofCount(type);
+        } else if (Callee.COUNTS.contains(type) && !returnsColumn(module, method)) {
+            // A statement that returns rows has the update count -1.
+            return ANYTHING;
+        } else if (output == ClaimOutput.ROW_WITH_COUNT || (Callee.COUNTS.contains(type) && type.matches("[a-z]+"))) {
+            // Without a row, a library throws, or gives a primitive its default value.
+            return ofCount(type);
+        } else if (EmptyRows.holdsRows(type)) {
+            return EMPTY;
+        }
+        return Containers.isValue(type) || CallGraph.of(module).isApplication(type) ? NULL : CONVERTED;
+    }
+
+    /** For a method that returns an update count as this type. */
+    static NoRow ofCount(String type) {
+        if (!Callee.COUNTS.contains(type)) {
+            return ANYTHING;
+        }
+        return isFlag(type) ? FALSE : type.endsWith("[]") ? WRAPPED_ZERO : ZERO;
+    }
+
+    Fact asFact() {
+        return switch (this) {
+            case ZERO, WRAPPED_ZERO -> Fact.ZERO_ROWS;
+            case FALSE -> Fact.FALSE;
+            case NULL -> Fact.NULL;
+            case EMPTY, EMPTY_CURSOR, CONVERTED -> Fact.NO_ROWS;
+            case EXCEPTION, ANYTHING -> Fact.OPAQUE;
+        };
+    }
+
+    private static boolean returnsColumn(ProgramIndex module, Callee method) {
+        return SqlAnnotations.returnsRows(
+                module.methods().signature(method).stream()
+                        .flatMap(each -> each.method().annotations().stream()
+                                .map(annotation -> module.qualified(annotation.type(), each.in())))
+                        .toList(),
+                false);
+    }
+
+    /** Any other callback is given the whole result, and can return something for no row. */
+    private static boolean mapsEachRow(BodyTypes types, Expression.Call call) {
+        return call.arguments().isEmpty()
+                || call.arguments().stream()
+                        .anyMatch(each ->
+                                StatementApis.isRowMapper(types.type(each).name())
+                                        || each instanceof Expression.ClassLiteral)
+                || (call.arguments().stream()
+                                        .filter(Trees::isFunction)
+                                        .reduce((setter, last) -> last)
+                                        .orElse(null)
+                                instanceof Expression.Lambda mapper
+                        && mapper.parameters().size() == 2);
+    }
+
+    private static boolean isFlag(String type) {
+        return Names.unboxed(type).equals("boolean") || type.equals("Boolean");
+    }
+}

@@ -1,0 +1,66 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.fence.InsertProof;
+import dev.fencing.proof.fence.InsertedRows;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Write;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the expressions that a write stores in the epoch column of a claim table. */
+public final class StoredEpochs {
+
+    private StoredEpochs() {}
+
+    /** Returns the ways in which the session remembers the stored epoch, whichever of its branches the write takes. */
+    public static Set<String> rememberedBy(Write write, ClaimTable table) {
+        return of(write, table)
+                .map(StoredEpochs::sessionValues)
+                .reduce((one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet()))
+                .orElse(Set.of());
+    }
+
+    /**
+     * Returns the values of the session that an expression sets or reads: its last id, a variable, or a sequence's
+     * value.
+     */
+    static Set<String> sessionValues(Tokens value) {
+        return value.list().stream()
+                .map(value::nameOf)
+                .flatMap(name -> switch (name) {
+                    case "nextval", "next", "currval", "lastval", "previous" -> Stream.of("sequence");
+                    default -> Stream.of(name).filter(any -> name.equals("last_insert_id") || name.startsWith("@"));
+                })
+                .collect(Collectors.toSet());
+    }
+
+    static Stream<Tokens> of(Write write, ClaimTable table) {
+        if (write instanceof Write.Update update) {
+            return assigned(update.assignments(), table);
+        } else if (write instanceof Write.Insert insert) {
+            Stream<Tokens> first = InsertProof.rows(insert.source())
+                    .flatMap(rows -> insert.columns().map(columns -> InsertedRows.values(columns, rows)))
+                    .stream()
+                    .flatMap(values -> values.getOrDefault(table.epochColumn(), List.of()).stream());
+            return insert.onExisting() instanceof Write.OnExisting.Upsert upsert
+                    ? Stream.concat(first, assigned(upsert.assignments(), table))
+                    : first;
+        }
+        return write instanceof Write.Merge merge
+                ? merge.branches().stream()
+                        .flatMap(branch -> branch instanceof Write.Branch.Updates updates
+                                ? assigned(updates.assignments(), table)
+                                : Stream.empty())
+                : Stream.empty();
+    }
+
+    private static Stream<Tokens> assigned(List<Assignment> assignments, ClaimTable table) {
+        return assignments.stream()
+                .filter(each -> each.column().equals(table.epochColumn()))
+                .map(Assignment::value);
+    }
+}
