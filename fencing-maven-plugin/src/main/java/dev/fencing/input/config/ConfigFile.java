@@ -111,7 +111,12 @@ final class ConfigFile {
     private void toml(JsonNode root) {
         Map<String, Setting> document = newDocument();
         root.properties().forEach(entry -> toml(document, entry.getKey(), entry.getValue()));
-        root.path("environments").forEach(environment -> toml(newDocument(), "flyway", environment.path("flyway")));
+        root.path("environments").forEach(environment -> {
+            Map<String, Setting> own = newDocument();
+            toml(own, "flyway", environment.path("flyway"));
+            // The settings of a connection stand in the environment itself.
+            toml(own, "flyway.initSql", environment.path("initSql"));
+        });
     }
 
     private void toml(Map<String, Setting> document, String key, JsonNode node) {
