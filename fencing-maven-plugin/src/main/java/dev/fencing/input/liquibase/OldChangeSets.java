@@ -138,10 +138,25 @@ final class OldChangeSets {
         String real = escaped(set.file().file().toString().replace('\\', '/'));
         return entriesById.getOrDefault(escaped(set.id()), List.of()).stream()
                 .filter(entry -> logical.map(entry.path()::equals)
-                        .orElseGet(() -> real.endsWith("/" + entry.path()) && !isOfAnother(entry, set)))
+                        .orElseGet(() -> real.endsWith("/" + entry.path())
+                                && !isTooShort(entry, set)
+                                && !isOfAnother(entry, set)))
                 .mapToInt(Entry::list)
                 .min()
                 .orElse(lists.size());
+    }
+
+    /**
+     * Whether an entry lacks a part of the path on a known class path. It then was a logical path, which the file has
+     * lost.
+     */
+    private boolean isTooShort(Entry entry, ChangeSet set) {
+        List<String> paths = ledger.project().resources().stream()
+                .filter(directory -> set.file().file().startsWith(directory.path()))
+                .map(directory ->
+                        escaped(ReportPath.of(directory.path(), set.file().file())))
+                .toList();
+        return !paths.isEmpty() && paths.stream().noneMatch(entry.path()::endsWith);
     }
 
     /** Whether an entry names only the end of this changeSet's path, and the whole path of another. */
