@@ -49,7 +49,7 @@ public @interface FencedTable {
      *
      * <p>With a strategy of your own, or a prefix that is set in code, give the real name in the annotation, as in
      * {@code @FencedTable("t_wallet")}. An entity can also declare other tables, such as those of its children. A name
-     * counts as the entity's own if it is the mapped name with a prefix or in the plural, or if it is the only one and
+     * counts as the entity's own if it is the default name with a prefix or in the plural, or if it is the only one and
      * your migrations create it. It never does if your migrations create the mapped name, or if another mapping has
      * that table. If Fencing cannot tell, it prints a warning.
      *

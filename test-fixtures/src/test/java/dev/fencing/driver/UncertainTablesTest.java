@@ -26,6 +26,8 @@ final class UncertainTablesTest {
             @Entity @FencedTable("old_wallet")         | wallet old_wallet      | 0      | none
             @Entity @FencedTable("wallet_entry")       | wallet wallet_entry    | 0      | none
             @Entity @FencedTable("purses")             | none                   | 0      | Cannot tell whether the rows of Wallet are in purses,
+            @Entity @Table(name = "wallet") @FencedTable("old_wallet") | none     | 0 | Cannot tell whether the rows of Wallet are in old_wallet,
+            @Entity @Table(name = "wallet") @FencedTable("t_wallet")   | t_wallet | 1 | none
             @Entity @FencedTable("a") @FencedTable("b")| a b                    | 0      | Cannot tell whether the rows of Wallet are in a or b,
             @Entity @FencedTable                       | none                   | 1      | none
             @Entity @FencedTable                       | other                  | 1      | none

@@ -2,6 +2,7 @@ package dev.fencing.code.models.mapping;
 
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.table.EntityName;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -68,6 +69,7 @@ final class OwnTables {
     Optional<TableName> declaredBy(Known type) {
         List<TableName> candidates = candidates(type);
         List<TableName> derived = candidates.stream()
+                .filter(each -> !hasExplicitName(type) || isCreated.test(each.name()))
                 .filter(each ->
                         isDerived(each.name().replace("_", ""), mappedName(type).replace("_", "")))
                 .toList();
@@ -75,6 +77,13 @@ final class OwnTables {
             return Optional.of(derived.get(0));
         }
         return candidates.stream().findFirst().filter(only -> candidates.size() == 1 && isCreated.test(only.name()));
+    }
+
+    /** Beside {@code @Table(name = "invoice")}, the name {@code archived_invoice} alone shows no naming strategy. */
+    private boolean hasExplicitName(Known type) {
+        PrimaryNames names = new PrimaryNames(mappings);
+        EntityName name = names.of(type);
+        return name.kind() == EntityName.Kind.JPA && !names.isClassName(type, name);
     }
 
     private static boolean isDerived(String declared, String mapped) {

@@ -69,7 +69,7 @@ public record PrimaryNames(ClassMappings mappings) {
     }
 
     /** Whether {@link #of} is the name of a class, because no annotation names the table. */
-    private boolean isClassName(Known entity, EntityName name) {
+    boolean isClassName(Known entity, EntityName name) {
         return mappings.line(entity).stream()
                 .anyMatch(each -> name.table().text().equals(each.type().name())
                         && each.type().annotations().stream()
