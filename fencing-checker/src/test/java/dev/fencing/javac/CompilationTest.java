@@ -83,8 +83,18 @@ final class CompilationTest {
                 "mybatis-plus:\n  global-config:\n    db-config:\n      id-type: auto\n\n      tablePrefix: 't_'\nquartz:\n  table-prefix: q_"
             })
     void thePrefixOfMyBatisPlusIsRead(String settings) throws IOException {
-        Files.writeString(
-                folder.resolve(settings.contains("=") ? "application.properties" : "application.yml"), settings);
+        assertPrefixIsRead(settings.contains("=") ? "application.properties" : "application.yml", settings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"config/application.properties", "application-live.properties"})
+    void thePrefixIsReadWhereverBootReadsIt(String file) throws IOException {
+        Files.createDirectories(folder.resolve("config"));
+        assertPrefixIsRead(file, "mybatis-plus.global-config.db-config.table-prefix=t_");
+    }
+
+    private void assertPrefixIsRead(String file, String settings) throws IOException {
+        Files.writeString(folder.resolve(file), settings);
         Source entity = new Source("Coupon", """
                 @dev.fencing.annotations.FencedTable
                 class Coupon {}
