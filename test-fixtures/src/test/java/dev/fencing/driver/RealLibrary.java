@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Asks a library that is not on the tests' class path, or is there in another version. */
-final class RealLibrary {
+public final class RealLibrary {
 
     private RealLibrary() {}
 
     /** Returns the jars of a folder below {@code target} whose names match a glob. */
-    static List<Path> jars(String folder, String glob) throws Exception {
+    public static List<Path> jars(String folder, String glob) throws Exception {
         List<Path> jars = new ArrayList<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(Path.of("target", folder), glob)) {
             found.forEach(jars::add);
@@ -26,7 +26,7 @@ final class RealLibrary {
 
     /** Calls a function from a list of strings to a list of strings, in a class loader that prefers some paths. */
     @SuppressWarnings("unchecked")
-    static List<String> ask(List<Path> first, String function, List<String> arguments) throws Exception {
+    public static List<String> ask(List<Path> first, String function, List<String> arguments) throws Exception {
         List<URL> urls = new ArrayList<>();
         for (Path each : first) {
             urls.add(each.toUri().toURL());
