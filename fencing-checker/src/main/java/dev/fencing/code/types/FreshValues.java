@@ -40,6 +40,9 @@ public final class FreshValues {
     private final FinalFields fields;
     private final Set<Expression> active = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** The use through which each parameter is being followed to its callers. */
+    private final IdentityHashMap<Object, Expression> entered = new IdentityHashMap<>();
+
     public FreshValues(ProgramIndex module) {
         this.module = module;
         this.fields = new FinalFields(module);
@@ -135,7 +138,35 @@ public final class FreshValues {
         }
         int index = BodySyntax.position(name.member().method().parameters(), parameter);
         List<Mention> calls = fields.calls(name.member());
-        return index < 0 || (calls.isEmpty() && !mayLackCallers) ? unproved(name) : ofArguments(calls, index, judge);
+        if (index < 0 || (calls.isEmpty() && !mayLackCallers)) {
+            return unproved(name);
+        }
+        // Recursion is a loop: the method uses the value, and also passes it to its own next call.
+        Expression first = entered.putIfAbsent(parameter, name.at());
+        if (first != null && !first.span().equals(name.at().span()) && !delegates(syntax, name.member(), first)) {
+            return Optional.of(new Repeated(name, "is passed on to the next round, and so serves several claims"));
+        }
+        // A claim method that tries again still returns one claim.
+        Stream<Mention> rounds = module.methods().callee(name.member()).claims()
+                        || delegates(syntax, name.member(), name.at())
+                ? Stream.empty()
+                : new Usages(module)
+                        .recursiveCalls(name.member())
+                        .filter(call -> !call.at().span().contains(name.at().span()));
+        Optional<Repeated> found =
+                ofArguments(Stream.concat(calls.stream(), rounds).toList(), index, judge);
+        if (first == null) {
+            entered.remove(parameter);
+        }
+        return found;
+    }
+
+    /** A decorator's calls of its interface only seem to be recursive. */
+    private static boolean delegates(BodySyntax syntax, Member method, Expression argument) {
+        return Trees.hasAnnotation(method.method().annotations(), "Override")
+                && syntax.consumer(argument)
+                        .filter(call -> call.name().equals(method.method().name()))
+                        .isPresent();
     }
 
     private Optional<Repeated> ofArguments(List<Mention> calls, int index, Judge judge) {

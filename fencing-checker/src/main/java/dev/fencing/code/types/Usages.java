@@ -34,19 +34,26 @@ public record Usages(ProgramIndex module) {
      * itself.
      */
     public List<Mention> calls(Member target) {
+        return callsAnywhere(target).filter(use -> !use.member().equals(target)).toList();
+    }
+
+    /** Returns those in the method itself. */
+    Stream<Mention> recursiveCalls(Member target) {
+        return callsAnywhere(target).filter(use -> use.member().equals(target));
+    }
+
+    private Stream<Mention> callsAnywhere(Member target) {
         Method method = target.method();
         return find(method.name(), target.in(), method.isPrivate())
                 .filter(use -> use.at() instanceof Expression.Call call
                         ? Methods.takes(method, call.arguments().size())
                         : use.at() instanceof Expression.Reference)
-                .filter(use -> !use.member().equals(target))
                 .filter(use -> use.at()
                         .facts()
                         .owner()
                         .or(() -> types(use).callees().of(use.at()).map(Callee::owner))
                         .map(module.withSupertypes(target.className())::contains)
-                        .orElse(true))
-                .toList();
+                        .orElse(true));
     }
 
     /** Returns the reads and writes of a field. */
