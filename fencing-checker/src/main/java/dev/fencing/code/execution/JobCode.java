@@ -140,6 +140,11 @@ public final class JobCode {
                 member, key -> declaresClaim(member) || (!optsOut(member) && holdsClaim(member)));
     }
 
+    /** Whether some code of a method works under a claim, which the method has or has taken before. */
+    public boolean holdsClaimAt(Member member, Expression code) {
+        return hasClaim(member) || at(graph.body(member), code).equals(Optional.of(Kind.CLAIM_HOLDER));
+    }
+
     /** Returns the kind of job as which a framework calls a method, whatever else makes it job code. */
     public Optional<Kind> calledAs(Member member) {
         List<String> parameters = module.methods().callee(member).parameterTypes();

@@ -8,6 +8,7 @@ import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.proof.claim.Grant;
+import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.RowKeys;
 import dev.fencing.proof.claim.StoredEpochs;
 import dev.fencing.proof.fence.JobRowCheck;
@@ -105,6 +106,29 @@ public record ClaimStatements(Declarations declarations) {
                                 .filter(table -> !(ClaimProof.check(toTable, table, ProofRules.CODE, setting)
                                         instanceof ClaimVerdict.Sound))
                                 .isPresent());
+    }
+
+    /** Whether a statement that {@link #changesHeldRows} ends the claim of a job whose key it is given. */
+    public boolean endsAnyClaimOfKey(ParsedSql written, WriteContext context) {
+        ParsedSql text = ConfiguredTables.resolve(written, context.configuredTables(), declarations);
+        return changesHeldRows(written, context)
+                && text.writes().stream()
+                        .anyMatch(write ->
+                                write instanceof Write.ToTable toTable
+                                        && Target.tableOf(write)
+                                                .flatMap(declarations::claim)
+                                                .filter(table -> !RowKeys.of(write, text.tokens(), table)
+                                                        .values()
+                                                        .isEmpty())
+                                                .filter(table -> !ClaimProof.moves(
+                                                                toTable,
+                                                                table,
+                                                                ProofRules.CODE,
+                                                                setting(text, context),
+                                                                true)
+                                                        .stream()
+                                                        .allMatch(Move::keepsClaim))
+                                                .isPresent());
     }
 
     public List<Read> readsIn(ParsedSql text, WriteContext context) {

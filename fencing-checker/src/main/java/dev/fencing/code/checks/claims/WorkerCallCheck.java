@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
@@ -9,25 +10,34 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a worker that calls a {@code @NonJobWriter} of a claim table. Such a writer compares no epoch, so a stale
- * worker could change its successor's row through it.
+ * worker could change its successor's row through it. So could a watchdog, which ends the jobs that it has seen
+ * earlier.
  */
 public final class WorkerCallCheck {
 
@@ -37,8 +47,10 @@ public final class WorkerCallCheck {
     private final ClaimSteps steps;
     private final MethodSummaries summaries;
 
-    /** The table that each member changes without an epoch, itself or through its callees. */
-    private @Nullable Map<Member, TableName> reaching;
+    private record Call(Links.Link link, TableName table, boolean isWatchdog) {}
+
+    private @Nullable Map<Member, List<Call>> calls;
+    private @Nullable Set<Member> claiming;
 
     public WorkerCallCheck(
             DeclaredSql declared, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
@@ -50,37 +62,32 @@ public final class WorkerCallCheck {
     }
 
     public void check(SourceFile file, FileFindings findings) {
-        if (declarations.claims().isEmpty() || reaching().isEmpty()) {
+        if (declarations.claims().isEmpty() || calls().isEmpty()) {
             return;
         }
-        JobCode jobs = JobCode.of(graph.module());
         for (Member member : graph.members(file)) {
-            for (Links.Link link :
-                    reaching().containsKey(member) ? Links.of(graph).from(member) : List.<Links.Link>of()) {
-                TableName table = reaching().get(link.callee());
-                // A callee that has the claim itself gets the finding.
-                if (table != null
-                        && !jobs.hasClaim(link.callee())
-                        && (jobs.hasClaim(member)
-                                || jobs.at(graph.body(member), link.call())
-                                        .filter(kind -> kind == JobCode.Kind.CLAIM_HOLDER)
-                                        .isPresent())) {
-                    findings.add(
-                            member,
-                            Rule.UnfencedAcknowledgement,
-                            link.call().span(),
-                            table,
-                            "This worker calls " + link.callee().method().name() + ", which changes " + table
-                                    + " as a @NonJobWriter. A stale worker would change its successor's row.",
-                            "Give the worker a statement of its own that compares the claim's epoch, and test its count.");
-                }
+            for (Call call : calls().getOrDefault(member, List.of())) {
+                String what = " calls " + call.link().callee().method().name() + ", which changes " + call.table()
+                        + " as a @NonJobWriter. ";
+                findings.add(
+                        member,
+                        Rule.UnfencedAcknowledgement,
+                        call.link().call().span(),
+                        call.table(),
+                        call.isWatchdog()
+                                ? "This background task" + what
+                                        + "The job may have a new holder since the task has selected it."
+                                : "This worker" + what + "A stale worker would change its successor's row.",
+                        call.isWatchdog()
+                                ? "Give the task a statement of its own that requires an expired lease. If it means to end any claim, put @NonJobWriter on this method."
+                                : "Give the worker a statement of its own that compares the claim's epoch, and test its count.");
             }
         }
     }
 
-    private Map<Member, TableName> reaching() {
-        if (reaching == null) {
-            Map<Member, TableName> found = new HashMap<>();
+    private Map<Member, List<Call>> calls() {
+        if (calls == null) {
+            List<Call> found = new ArrayList<>();
             List<Member> annotated = graph.module().files().stream()
                     .filter(file -> SourceText.contains(file, "NonJobWriter"))
                     .flatMap(file -> graph.members(file).stream())
@@ -89,26 +96,98 @@ public final class WorkerCallCheck {
                 List<Member> writers = annotated.stream()
                         .filter(each -> new Roles(graph.module())
                                 .nonJobTables(each).keySet().stream().anyMatch(table.name()::matches))
-                        .filter(this::changesHeldRows)
+                        // The annotation of a class is also on methods that only read, or that need no such freedom.
+                        .filter(each -> !JobCode.of(graph.module()).hasClaim(each)
+                                && has(
+                                        each,
+                                        (statements, text, context) ->
+                                                List.of(statements.changesHeldRows(text, context))))
                         .toList();
-                if (!writers.isEmpty()) {
-                    Links.of(graph)
-                            .above(
-                                    writers.stream(),
-                                    each -> !JobCode.of(graph.module()).hasClaim(each))
-                            .forEach(each -> found.putIfAbsent(each, table.name()));
-                }
+                nearest(writers, this::isOfWorker).forEach(link -> found.add(new Call(link, table.name(), false)));
+                List<Member> ending = writers.stream()
+                        .filter(each -> has(
+                                each,
+                                (statements, text, context) -> List.of(statements.endsAnyClaimOfKey(text, context))))
+                        .toList();
+                nearest(ending, link -> isOfWorker(link) || isOfTimer(link)).stream()
+                        .filter(link -> !isOfWorker(link))
+                        .forEach(link -> found.add(new Call(link, table.name(), true)));
             }
-            reaching = found;
+            calls = found.stream()
+                    .collect(Collectors.groupingBy(each -> each.link().caller()));
         }
-        return reaching;
+        return calls;
     }
 
-    /** The annotation of a class is also on methods that only read, or that need no such freedom. */
-    private boolean changesHeldRows(Member member) {
+    /** Returns the first call that passes a test on each way up from some methods. */
+    private List<Links.Link> nearest(List<Member> writers, Predicate<Links.Link> test) {
+        List<Links.Link> found = new ArrayList<>();
+        Worklist<Member> pending = Worklist.of(writers);
+        for (Member callee : pending) {
+            for (Links.Link link : Links.of(graph).to(callee)) {
+                if (test.test(link)) {
+                    found.add(link);
+                } else {
+                    pending.add(link.caller());
+                }
+            }
+        }
+        return found;
+    }
+
+    private boolean isOfWorker(Links.Link link) {
+        return JobCode.of(graph.module()).holdsClaimAt(link.caller(), link.call()) || followsWork(link);
+    }
+
+    private boolean isOfTimer(Links.Link link) {
+        JobCode jobs = JobCode.of(graph.module());
+        return Stream.of(jobs.calledAs(link.caller()), jobs.at(graph.body(link.caller()), link.call()))
+                .flatMap(Optional::stream)
+                .anyMatch(kind -> kind == JobCode.Kind.SCHEDULED || kind == JobCode.Kind.LOOP);
+    }
+
+    /**
+     * A method that has run a job, and then reacts to its outcome, can be as stale as the callee that held the claim.
+     */
+    private boolean followsWork(Links.Link link) {
+        if (claiming == null) {
+            claiming = Links.of(graph)
+                    .above(graph.inFilesWith("ClaimStatement")
+                            .filter(each ->
+                                    graph.module().methods().callee(each).claims()));
+        }
+        Set<Member> workers = claiming;
+        return workers.contains(link.caller())
+                && !JobCode.isNonJobWriter(link.caller())
+                && Links.of(graph).from(link.caller()).stream()
+                        .anyMatch(work -> workers.contains(work.callee())
+                                && work.call().span().end() < link.call().span().end()
+                                && !areAlternatives(
+                                        graph.body(link.caller()).syntax(),
+                                        work.call().span(),
+                                        link.call().span()));
+    }
+
+    /** A dispatcher of commands runs a job in one branch, and cancels one in another. */
+    private static boolean areAlternatives(BodySyntax syntax, Span first, Span second) {
+        return syntax.nodes(Statement.If.class)
+                        .anyMatch(each -> each.then().span().contains(first)
+                                && each.otherwise()
+                                        .filter(other -> other.span().contains(second))
+                                        .isPresent())
+                || Stream.concat(
+                                syntax.nodes(Statement.Choose.class).map(Statement.Choose::cases),
+                                syntax.nodes(Expression.Switch.class).map(Expression.Switch::cases))
+                        .anyMatch(cases -> cases.stream()
+                                        .filter(each -> each.body().stream()
+                                                .anyMatch(code -> code.span().contains(first)
+                                                        || code.span().contains(second)))
+                                        .count()
+                                > 1);
+    }
+
+    private boolean has(Member member, ClaimSteps.Search<Boolean> search) {
         Callee callee = graph.module().methods().callee(member);
-        ClaimSteps.Search<Boolean> search =
-                (statements, text, context) -> List.of(statements.changesHeldRows(text, context));
         return Budget.separately(() -> Stream.concat(
                                 declared.uses(callee).stream().flatMap(use -> steps.in(use, WriteContext.NONE, search)),
                                 summaries.body(callee).stream()
