@@ -72,6 +72,10 @@ public final class JobStartCheck {
     }
 
     public void check(SourceFile file, FileFindings findings) {
+        if (isNeeded
+                || (orm.hasTransactionFence() && !orm.declarations().claims().isEmpty())) {
+            graph.members(file).forEach(member -> lostUpdates.check(member, findings));
+        }
         for (Member member : isNeeded ? graph.members(file) : List.<Member>of()) {
             jobs.annotation(member)
                     .filter(any -> !jobs.canBeProxied(member))
@@ -81,7 +85,7 @@ public final class JobStartCheck {
                     .filter(member.method().annotations()::contains)
                     .ifPresent(annotation -> checkBaseClasses(member, annotation, findings));
             JobSettings.of(graph, member).ifPresent(job -> checkDeclaration(job, findings));
-            lostUpdates.check(member, findings);
+
             if (graph.isIndexed(member) && !starts.mayStart(member)) {
                 continue;
             }

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.jobs;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
@@ -9,16 +10,21 @@ import dev.fencing.code.entity.NonJobUpdates;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.RowLocks;
 import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.JobThread;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.VersionedEntities;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -79,8 +85,27 @@ final class LostUpdateCheck {
                 .anyMatch(each -> each.span().end() < site.at().span().start()
                         && orm.entities().of(body.type(each).name()).contains(entity));
         return !reloaded
-                && thread.jobsAt(member, site.at()).stream()
+                && Stream.concat(thread.jobsAt(member, site.at()).stream(), workersAt(member, site.at()).stream())
                         .anyMatch(job -> Stream.of(job, member).noneMatch(this::isSerializable));
+    }
+
+    /** Returns the nearest methods that run some code under the claim of a claim table. */
+    private List<Member> workersAt(Member member, Expression code) {
+        List<Member> workers = new ArrayList<>();
+        if (orm.declarations().claims().isEmpty()) {
+            return workers;
+        }
+        Worklist<Mention> places = Worklist.byIdentity(new Mention(member, code), Mention::at);
+        for (Mention place : places) {
+            if (JobCode.of(module).holdsClaimAt(place.member(), place.at())) {
+                workers.add(place.member());
+            } else if (!JobCode.isNonJobWriter(place.member()) && !isSerializable(place.member())) {
+                Links.of(orm.graph()).to(place.member()).stream()
+                        .filter(Links.Link::certain)
+                        .forEach(link -> places.add(new Mention(link.caller(), link.call())));
+            }
+        }
+        return workers;
     }
 
     /** The level is set by an annotation, or by a call such as {@code withIsolation}. */
