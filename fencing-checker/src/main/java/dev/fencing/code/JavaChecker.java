@@ -8,6 +8,7 @@ import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
 import dev.fencing.code.checks.claims.HeldEntities;
 import dev.fencing.code.checks.claims.LockedQueryCheck;
+import dev.fencing.code.checks.claims.RepeatedKeyCheck;
 import dev.fencing.code.checks.claims.TicketFinders;
 import dev.fencing.code.checks.claims.WorkerCallCheck;
 import dev.fencing.code.checks.entities.OrmRules;
@@ -110,6 +111,7 @@ public final class JavaChecker {
     private final ClaimEntityCheck claimEntities;
     private final WorkerCallCheck workerCalls;
     private final WorkerFaults workerFaults;
+    private final RepeatedKeyCheck repeatedKeys;
     private final LockedQueryCheck lockedQueries;
     private final UnreadCodeCheck unreadCode;
     private final RequestAdvice requestAdvice;
@@ -218,6 +220,7 @@ public final class JavaChecker {
         this.lockedQueries = new LockedQueryCheck(declaredSql, queries);
         this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries);
         this.workerFaults = analyses.faults();
+        this.repeatedKeys = new RepeatedKeyCheck(orm, declaredSql, queries, summaries, protocols);
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
         this.today = today;
         this.suppressions = suppressions;
@@ -472,6 +475,7 @@ public final class JavaChecker {
         rules.checkFile(bodies, unexplained);
         lockedQueries.check(file, bodies, rules.found());
         claimEntities.check(file, bodies, () -> MemberChecker.statements(bodies), rules.found());
+        repeatedKeys.check(file, bodies, rules.found());
         evaluated.forEach(new BudgetCheck(demand, rules.found())::check);
         Diagnostics.record(() -> evaluated.stream()
                 .filter(EvaluatedMember::hasCode)

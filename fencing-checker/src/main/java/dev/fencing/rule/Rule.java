@@ -45,7 +45,8 @@ public enum Rule {
     PartlyRejectedWrite(Severity.WARNING, "The count of a write to a list of keys is compared only with zero"),
     EpochCounterReset(Severity.WARNING, "The shared counter that epochs come from is restarted, set back or dropped"),
     IncomparableEpochs(Severity.WARNING, "A table is written with epochs of different counters"),
-    RevivedJob(Severity.WARNING, "An expired lease makes a finished job run again");
+    RevivedJob(Severity.WARNING, "An expired lease makes a finished job run again"),
+    RepeatedKey(Severity.WARNING, "Two jobs of a claim table can have the same key");
 
     /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

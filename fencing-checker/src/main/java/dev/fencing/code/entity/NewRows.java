@@ -67,6 +67,14 @@ public final class NewRows {
                 .orElse(false);
     }
 
+    /** Returns the values that the code gives one field of the object that a call saves. */
+    public static List<Mention> valuesOf(
+            OrmAnalysis orm, Member member, Expression.Call save, Entity entity, KnownField field) {
+        NewRows rows = new NewRows(orm, entity, List.of(field));
+        rows.trace(member, save);
+        return rows.keys;
+    }
+
     private void trace(Member member, Expression.Call save) {
         TypedBody body = graph.body(member);
         follow(member, save.arguments().isEmpty() ? List.of(body.receiver(save)) : save.arguments());
@@ -91,12 +99,8 @@ public final class NewRows {
         }
         return orm.entities()
                 .nullVersion(entity)
-                .filter(version -> {
-                    // A constructor, a setter or a builder gives an object its version as it would a key.
-                    NewRows versions = new NewRows(orm, entity, List.of(version));
-                    versions.trace(member, save);
-                    return versions.keys.stream().allMatch(value -> Trees.isLiteral(value.at(), "null"));
-                })
+                .filter(version -> valuesOf(orm, member, save, entity, version).stream()
+                        .allMatch(value -> Trees.isLiteral(value.at(), "null")))
                 .isPresent();
     }
 

@@ -83,6 +83,11 @@ public final class Move {
         return RowState.all(table).stream().filter(condition).allMatch(row -> row.isClaimed(table));
     }
 
+    /** Whether it finds only rows with an epoch that it is given. */
+    boolean comparesEpoch() {
+        return RowState.all(table).stream().filter(condition).allMatch(RowState::ownEpoch);
+    }
+
     public boolean renews() {
         return effect.lease().equals(Optional.of(RowState.Lease.RUNNING));
     }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>After other code has given the job up, its holder must not complete it, free it or pass a claim check.
+ *   <li>A claim that compares an epoch must not take a job that was cancelled since that epoch was read.
  *   <li>An expired lease should not reopen a job that has finished.
  * </ol>
  *
@@ -37,6 +38,7 @@ public final class Protocol {
     private final boolean updatesMayFence;
     private final WaitingStatuses waiting;
     private final JobStates states;
+    private final SeenEpochs seen;
 
     /**
      * Explores the moves.
@@ -44,7 +46,8 @@ public final class Protocol {
      * @param literals the literals in the claims, among which are the statuses that they ask for
      * @param updatesMayFence whether any update by the holder, even a renewal, may be the claim check of a write
      */
-    public Protocol(List<Move> moves, Collection<String> literals, boolean updatesMayFence) {
+    public Protocol(List<Move> moves, Collection<String> literals, boolean updatesMayFence, SeenEpochs seen) {
+        this.seen = seen;
         this.moves = List.copyOf(moves);
         this.updatesMayFence = updatesMayFence;
         List<Move> claims = by(Move.Role.CLAIM).toList();
@@ -84,9 +87,14 @@ public final class Protocol {
         return switch (move.role()) {
             case HOLDER, CHECK, UNFENCED ->
                 fault(move, at -> isGivenUp(at) && move.finds(at.row()) && ignoresEnd(move, at));
-            case CLAIM, OTHER -> move.waitsForExpiry() ? fault(move, at -> revives(move, at)) : Optional.empty();
+            case CLAIM -> seen.faultOf(move, waiting).or(() -> revival(move));
+            case OTHER -> revival(move);
             case OVERRULE -> unnoticed(move);
         };
+    }
+
+    private Optional<Fault> revival(Move move) {
+        return move.waitsForExpiry() ? fault(move, at -> revives(move, at)) : Optional.empty();
     }
 
     /** If a move has overruled the holder, that move gets the finding, because it is the one that needs a proof. */

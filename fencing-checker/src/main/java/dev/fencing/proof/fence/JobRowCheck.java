@@ -163,7 +163,7 @@ public final class JobRowCheck {
     }
 
     /** Returns the values that a condition requires of the columns of the table with this name or alias. */
-    static Map<String, Term> required(String name, List<Tokens> where) {
+    public static Map<String, Term> required(String name, List<Tokens> where) {
         Map<String, Term> required = new HashMap<>();
         where.stream().flatMap(ClaimCheck::equalities).forEach(sides -> {
             Term value = sides.get(1) instanceof Term.Cast cast ? cast.value() : sides.get(1);

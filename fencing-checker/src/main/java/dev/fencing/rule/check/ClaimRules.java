@@ -14,6 +14,7 @@ import dev.fencing.proof.fence.InsertedRows;
 import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.DeletedKeys;
 import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.Protocols;
@@ -170,6 +171,9 @@ final class ClaimRules {
             }
             ClaimSetting setting = setting(step, statement, tables);
             ProtocolRules protocol = new ProtocolRules(protocols, table, origin.wording(table.name()));
+            if (step.writes().isEmpty()) {
+                Select.allIn(statement).forEach(query -> protocol.addPoll(query, setting));
+            }
             // A claim method locks a row to take it, and not to check a claim.
             for (Select query : setting.inClaimMethod() ? List.<Select>of() : Select.allIn(statement)) {
                 List<Move> moves =
@@ -287,8 +291,13 @@ final class ClaimRules {
      */
     private Optional<Diagnostic> checkContext(
             Write.ToTable write, ClaimTable table, ClaimVerdict.Sound sound, Wording wording) {
+        DeletedKeys keys = protocols.keysOf(wording.mappedTable().orElse(table.name()));
         if (sound.startsAtConstant()) {
-            evidence.addConstantClaim(table.name());
+            keys.addConstantClaim();
+        } else if (sound.claims()
+                && (write.at().hasAny("NEXTVAL")
+                        || (write.at().hasAny("NEXT") && write.at().hasAny("VALUE")))) {
+            keys.addSequence();
         }
         if (sound.claims()
                 && origin instanceof SqlOrigin.Code code
@@ -301,7 +310,9 @@ final class ClaimRules {
                         .toList())
                 .map(value -> Messages.boundToOther(WriteKindNames.of(write), table.name(), value, wording))
                 .or(() -> bindings.other(sound.uses()).map(value -> ClaimMessages.storesOther(table, value, wording)))
-                .or(() -> deletes(write) && evidence.addDelete(table.name())
+                .or(() -> deletes(write)
+                                && keys.addDelete(origin instanceof SqlOrigin.Migration
+                                        && write.writeScope().kind() == WriteScope.Kind.SCRIPT)
                         ? Optional.of(ClaimMessages.restart(table, wording))
                         : Optional.empty())
                 .or(() -> sound.acknowledges() && omitsKey(write, table)

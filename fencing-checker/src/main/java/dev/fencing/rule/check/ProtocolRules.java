@@ -13,6 +13,7 @@ import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
@@ -32,7 +33,28 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
         if (moves.isEmpty()) {
             return;
         }
-        List<String> literals = at.list().stream()
+        List<String> literals = literals(at, setting);
+        StatementDigest sql = StatementDigest.of(at.text(), at.start(), at.end(), script.fingerprintDialect());
+        int line = protocols.line(script.path(), ParsedScript.start(at));
+        protocols.add(name(), new Protocols.Statement(script.path(), line, sql, literals), moves);
+    }
+
+    /** Notes the statuses that a query asks for, if it reads the epochs of the table. */
+    void addPoll(Select query, ClaimSetting setting) {
+        boolean readsTable = query.from().sources().stream()
+                .flatMap(each -> each.table().stream())
+                .anyMatch(each -> each.name().equals(table.name().name()));
+        Tokens where = query.where();
+        // A holder's query compares the epoch, and a negation names the statuses that do not wait.
+        if (readsTable
+                && !where.hasAny("<>", "!=", "NOT")
+                && where.list().stream().map(where::nameOf).noneMatch(table.epochColumn()::equals)) {
+            protocols.addPoll(name(), literals(where, setting));
+        }
+    }
+
+    private static List<String> literals(Tokens at, ClaimSetting setting) {
+        return at.list().stream()
                 .flatMap(token -> token.kind() == TokenKind.PARAMETER
                         ? setting
                                 .bound()
@@ -43,9 +65,6 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
                         : Stream.of(token.value())
                                 .filter(any -> token.kind() == TokenKind.STRING || token.kind() == TokenKind.NUMBER))
                 .toList();
-        StatementDigest sql = StatementDigest.of(at.text(), at.start(), at.end(), script.fingerprintDialect());
-        int line = protocols.line(script.path(), ParsedScript.start(at));
-        protocols.add(name(), new Protocols.Statement(script.path(), line, sql, literals), moves);
     }
 
     /** Reports the first fault of moves that are correct by themselves. A query has no {@code advisor}. */

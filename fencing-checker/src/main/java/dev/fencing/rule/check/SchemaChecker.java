@@ -86,9 +86,7 @@ final class SchemaChecker {
             }
         } else if (change instanceof SchemaChange.RedefineColumn redefine) {
             for (DeclaredTable declared : withEpochColumn(redefine.table(), redefine.column(), step, schema)) {
-                // A ticket may have any type, and is NULL while nobody holds the row.
-                if (!(declared instanceof DeclaredTable.Claims claims
-                        && claims.table().hasTicket())) {
+                if (!hasTicket(declared)) {
                     checkRedefinition(redefine, declared, oldColumn(redefine, schema), step);
                 }
             }
@@ -116,6 +114,11 @@ final class SchemaChecker {
         } else if (change instanceof SchemaChange.RenameTable rename) {
             recordRename(rename, step, schema);
         }
+    }
+
+    /** A ticket may have any type, and is NULL while nobody holds the row. */
+    private static boolean hasTicket(DeclaredTable declared) {
+        return declared instanceof DeclaredTable.Claims claims && claims.table().hasTicket();
     }
 
     private void recordRename(SchemaChange.RenameTable rename, Step step, Schema schema) {
@@ -186,8 +189,7 @@ final class SchemaChecker {
     List<PendingResult> endHistory(Schema schema) {
         nullable.forEach((id, pending) -> {
             boolean stillFenced = schema.table(id)
-                    .filter(each -> resolver.declared(each, schema).stream()
-                            .anyMatch(owner -> owner instanceof DeclaredTable.Fenced))
+                    .filter(each -> resolver.declared(each, schema).stream().anyMatch(owner -> !hasTicket(owner)))
                     .isPresent();
             if (stillFenced) {
                 results.add(pending);
@@ -268,7 +270,7 @@ final class SchemaChecker {
         for (Table table : schema.tables(name)) {
             for (DeclaredTable declared : resolver.declaredNowOrLater(table, schema)) {
                 boolean affected = column.map(declared.epochColumn()::equals).orElse(true);
-                if (!affected || !(declared instanceof DeclaredTable.Fenced fenced)) {
+                if (!affected || hasTicket(declared)) {
                     continue;
                 }
                 Optional<Column> epoch = table.column(declared.epochColumn());
@@ -279,7 +281,7 @@ final class SchemaChecker {
                                 && reported.script().equals(step.script())
                                 && reported.statement() == step.index())) {
                     nullable.putIfAbsent(
-                            table.id(), result(step, at, declared, SchemaMessages.columnNullable(fenced.table())));
+                            table.id(), result(step, at, declared, SchemaMessages.columnNullable(declared)));
                 }
             }
         }

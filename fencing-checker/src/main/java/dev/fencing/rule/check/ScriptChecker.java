@@ -41,6 +41,7 @@ final class ScriptChecker {
     private final LimitRules limitRules;
     private final EpochResetRules resetRules;
     private final CounterRules counterRules;
+    private final UniqueKeyRules keyRules;
     private final Schema initial;
     private final DeclaredTables tables;
 
@@ -77,6 +78,7 @@ final class ScriptChecker {
         this.limitRules = new LimitRules(tables, timeline.resolver(), origin);
         this.resetRules = new EpochResetRules(tables.declarations(), origin);
         this.counterRules = new CounterRules(counters, tables.declarations(), origin);
+        this.keyRules = new UniqueKeyRules(tables.declarations());
         this.initial = initial;
     }
 
@@ -101,6 +103,7 @@ final class ScriptChecker {
         results.addAll(queryResults);
         if (origin.isKnownSql()) {
             results.addAll(schemaChecker.endHistory(schema()));
+            results.addAll(keyRules.results());
         }
         return results;
     }
@@ -139,6 +142,7 @@ final class ScriptChecker {
             }
             resetRules.recordCounterChanges(step);
             counterRules.check(step);
+            keyRules.check(step);
         } else {
             checkWrites(step, write -> runsImmediately(step, write), isProtected);
             routines.define(step);

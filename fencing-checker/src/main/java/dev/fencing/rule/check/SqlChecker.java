@@ -55,8 +55,12 @@ import java.util.stream.Stream;
 public final class SqlChecker {
 
     /** An undo script is expected to remove columns and tables, so these rules do not apply to it. */
-    private static final Set<Rule> SCHEMA_RULES =
-            Set.of(Rule.EpochColumnChanged, Rule.EpochColumnMissing, Rule.EpochColumnNullable, Rule.EpochCounterReset);
+    private static final Set<Rule> SCHEMA_RULES = Set.of(
+            Rule.EpochColumnChanged,
+            Rule.EpochColumnMissing,
+            Rule.EpochColumnNullable,
+            Rule.EpochCounterReset,
+            Rule.RepeatedKey);
 
     private final DeclaredTables tables;
     private final LocalDate today;

@@ -3,20 +3,15 @@ package dev.fencing.rule.context;
 import dev.fencing.proof.claim.LeaseEvidence;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Collects two facts about each claim table that no single statement shows. The first is whether a claim inserts a
- * constant epoch, such as 1; deleting a row then makes its epochs start again. The second is whether the lease column
- * holds an expiry time or the time of the last heartbeat.
+ * Collects what no single statement shows about a claim table: whether its lease column holds an expiry time or the
+ * time of the last heartbeat.
  */
 public final class ClaimTableEvidence {
-
-    private final Set<TableName> withConstantEpoch = ConcurrentHashMap.newKeySet();
-    private final Set<TableName> acceptedDeletes = ConcurrentHashMap.newKeySet();
 
     private final Map<TableName, Set<LeaseEvidence>> leases = new ConcurrentHashMap<>();
 
@@ -46,28 +41,11 @@ public final class ClaimTableEvidence {
         return LeaseEvidence.kindOf(declared, leases.getOrDefault(declared.name(), Set.of()));
     }
 
-    public void addConstantClaim(TableName table) {
-        withConstantEpoch.add(table);
-    }
-
-    /**
-     * Records a DELETE from a claim table, and returns whether it resets the epoch. It does if a claim seen so far
-     * inserts a constant epoch, because the next claim then recreates the row with an epoch that was already used.
-     */
-    public boolean addDelete(TableName table) {
-        if (withConstantEpoch.contains(table)) {
-            return true;
-        }
-        acceptedDeletes.add(table);
-        return false;
-    }
-
     /**
      * Whether the statements must be checked again, because a later statement contradicted what was assumed for an
      * earlier one.
      */
     public boolean needsSecondPass() {
-        return !Collections.disjoint(withConstantEpoch, acceptedDeletes)
-                || assumed.stream().anyMatch(each -> lease(each.declared()) != each.kind());
+        return assumed.stream().anyMatch(each -> lease(each.declared()) != each.kind());
     }
 }

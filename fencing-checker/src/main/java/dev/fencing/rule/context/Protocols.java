@@ -2,11 +2,13 @@ package dev.fencing.rule.context;
 
 import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.Protocol;
+import dev.fencing.proof.claim.SeenEpochs;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,8 @@ public final class Protocols {
     private final Map<String, Map<Statement, List<Move>>> statements = new HashMap<>();
     private final Map<Move, Statement> places = new HashMap<>();
     private final Map<String, Protocol> settled = new HashMap<>();
+    private final Map<String, Set<String>> polled = new HashMap<>();
+    private final Map<String, DeletedKeys> keys = new HashMap<>();
 
     /** Scripts add to this in parallel if their own module has no claim table. */
     private final Map<String, String> unread = new ConcurrentHashMap<>();
@@ -71,6 +75,16 @@ public final class Protocols {
         }
     }
 
+    /** Notes the literals that a query of the table's epoch asks for. */
+    public void addPoll(TableName table, List<String> literals) {
+        polled.computeIfAbsent(table.toString(), name -> new HashSet<>()).addAll(literals);
+    }
+
+    /** Returns what is known about the deleted rows of a table. */
+    public DeletedKeys keysOf(TableName table) {
+        return keys.computeIfAbsent(table.toString(), name -> new DeletedKeys());
+    }
+
     /** Notes that a file may have a statement that was not read: on one table, or else on any. */
     public void addUnread(Optional<String> table, String path) {
         if (!isSettled) {
@@ -89,7 +103,7 @@ public final class Protocols {
     public boolean settle() {
         isSettled = true;
         boolean hasCheckedWrites = declarations.fenced().stream().anyMatch(table -> !table.hasEpochColumn());
-        boolean differs = false;
+        boolean differs = keys.values().stream().anyMatch(DeletedKeys::hasOutdatedAnswer);
         for (Map.Entry<String, Map<Statement, List<Move>>> table : statements.entrySet()) {
             List<Move> moves =
                     table.getValue().values().stream().flatMap(List::stream).toList();
@@ -97,7 +111,16 @@ public final class Protocols {
                     .filter(move -> move.role() == Move.Role.CLAIM)
                     .flatMap(claim -> statementOf(claim).literals().stream())
                     .toList();
-            Protocol protocol = new Protocol(moves, literals, hasCheckedWrites);
+            Protocol protocol = new Protocol(
+                    moves,
+                    literals,
+                    hasCheckedWrites,
+                    new SeenEpochs(
+                            moves,
+                            table.getValue().keySet().stream()
+                                    .flatMap(each -> each.literals().stream())
+                                    .toList(),
+                            polled.getOrDefault(table.getKey(), Set.of())));
             settled.put(table.getKey(), protocol);
             boolean isWhole = protocol.hasWorker() && unreadFile(table.getKey()).isEmpty();
             differs |= moves.stream()
@@ -110,8 +133,10 @@ public final class Protocols {
     /** Returns the protocol of a table; empty during the first pass. */
     public Optional<Protocol> of(TableName table) {
         return isSettled
-                ? Optional.of(
-                        settled.computeIfAbsent(table.toString(), name -> new Protocol(List.of(), List.of(), false)))
+                ? Optional.of(settled.computeIfAbsent(
+                        table.toString(),
+                        name -> new Protocol(
+                                List.of(), List.of(), false, new SeenEpochs(List.of(), List.of(), List.of()))))
                 : Optional.empty();
     }
 

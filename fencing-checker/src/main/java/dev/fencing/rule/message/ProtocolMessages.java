@@ -18,6 +18,16 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
     /** Reports a move's fault. {@code condition} is what its statement should also require. */
     public Diagnostic of(Move move, Protocol.Fault fault, String condition) {
         String name = wording.table(table.name());
+        if (fault.order().get(0).orElseThrow().role() != Move.Role.CLAIM) {
+            return withOrder(
+                    Rule.UnfencedClaim,
+                    "This claim compares an epoch that it has read, so it also takes a job of " + name
+                            + " that was cancelled since.",
+                    Advice.of("Repeat the test of " + wording.column(table.statusColumn())
+                            + " by which the job was selected in the claim's condition, or let the cancel raise "
+                            + wording.column(table.epochColumn()) + "."),
+                    fault);
+        }
         boolean revives = move.role() == Move.Role.CLAIM || move.role() == Move.Role.OTHER;
         return withOrder(
                 revives ? Rule.RevivedJob : Rule.UnfencedAcknowledgement,
@@ -64,7 +74,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
             leasing = move.filter(Move::renews).orElse(leasing);
             // An expiry is shown at the statement that has set the lease.
             Protocols.Statement at = protocols.statementOf(move.orElse(leasing));
-            String what = steps.isEmpty()
+            String what = steps.isEmpty() && leasing.role() == Move.Role.CLAIM
                     ? "worker A claims the job"
                     : move.map(ProtocolMessages::describe).orElse("the lease expires");
             steps.add(new Interleaving.Step(what, at.path(), at.line()));

@@ -2,8 +2,10 @@ package dev.fencing.rule.message;
 
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.DeclaredTable;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import java.util.List;
 
 /** The messages about schema changes that weaken a fence. */
 public final class SchemaMessages {
@@ -68,11 +70,22 @@ public final class SchemaMessages {
                         + columnType(table) + ";");
     }
 
-    public static Diagnostic columnNullable(FencedTable table) {
+    public static Diagnostic keyNotUnique(ClaimTable table, List<String> primaryKey) {
+        return Diagnostic.of(
+                Rule.RepeatedKey,
+                "The declared key (" + String.join(", ", table.declaredKey()) + ") of " + table.name()
+                        + " is not unique, because its primary key is (" + String.join(", ", primaryKey)
+                        + "). A stale worker can pass its claim check on another job's row.",
+                "Declare the primary key as keyColumns and compare it in each claim check, or add a unique constraint.");
+    }
+
+    public static Diagnostic columnNullable(DeclaredTable table) {
         return Diagnostic.of(
                 Rule.EpochColumnNullable,
-                table.name() + "." + table.epochColumn()
-                        + " may be NULL, and a row with a NULL epoch rejects every fenced write.",
+                table.name() + "." + table.epochColumn() + " may be NULL, and a row with a NULL epoch "
+                        + (table instanceof DeclaredTable.Fenced
+                                ? "rejects every fenced write."
+                                : "passes no claim check."),
                 "Declare it as " + table.epochColumn() + " bigint NOT NULL DEFAULT 0");
     }
 

@@ -97,7 +97,8 @@ public record HeldEntities(ProgramIndex module, HeldRows rows, EntityQueries que
                 WriteContext.NONE.with(List.of(), new OfHeldRow(lock)));
         CheckResult result =
                 queries.check(at.member().in().file().path(), module.sql().parse(text), place);
-        if (result.findings().stream().anyMatch(each -> each.rule() != Rule.RevivedJob)) {
+        if (result.findings().stream()
+                .anyMatch(each -> each.rule() != Rule.RevivedJob && each.rule() != Rule.EpochReset)) {
             return false;
         }
         result.findings().forEach(each -> findings.add(findings.allowances(at.member()), each.withoutEdits()));

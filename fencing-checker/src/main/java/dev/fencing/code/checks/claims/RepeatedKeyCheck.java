@@ -1,0 +1,273 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.entity.NewRows;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.check.KeyedRow;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.context.DeletedKeys;
+import dev.fencing.rule.context.Protocols;
+import dev.fencing.rule.message.SchemaMessages;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.table.ClaimTable;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Reports the code by which two jobs get the same key. Both count their epochs from the start, so a stale worker of the
+ * one passes its claim check on the other.
+ */
+public final class RepeatedKeyCheck {
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final DeclaredSql declared;
+    private final ClaimSteps steps;
+    private final Protocols protocols;
+
+    public RepeatedKeyCheck(
+            OrmAnalysis orm,
+            DeclaredSql declared,
+            EntityQueries queries,
+            MethodSummaries summaries,
+            Protocols protocols) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.module = graph.module();
+        this.declared = declared;
+        this.steps = new ClaimSteps(declared, orm.declarations(), queries, summaries);
+        this.protocols = protocols;
+    }
+
+    public void check(SourceFile file, List<MethodState> bodies, FileFindings findings) {
+        if (orm.declarations().claims().stream().allMatch(ClaimTable::hasTicket)) {
+            return;
+        }
+        FileWrites places = new FileWrites(orm, file);
+        for (MethodState body : bodies) {
+            for (SqlUse use : body.uses()) {
+                body.place()
+                        .member()
+                        .filter(member -> member.hasBody() && use.isRun())
+                        .ifPresent(member -> bounded(() -> {
+                            if (use.generated().isPresent()) {
+                                places.at(use.at()).ifPresent(call -> checkGenerated(call, findings));
+                            } else {
+                                checkStatement(member, use, ClaimContext.of(body, use, WriteContext.NONE), findings);
+                            }
+                        }));
+            }
+        }
+        graph.members(file).stream()
+                .filter(member -> !member.hasBody())
+                .forEach(member -> bounded(() -> declared.uses(module.methods().callee(member))
+                        .forEach(use -> checkStatement(member, use, WriteContext.NONE, findings))));
+        Known.in(file)
+                .forEach(type -> Entities.of(module)
+                        .of(type.type().qualifiedName())
+                        .ifPresent(entity -> tableOf(entity).ifPresent(table -> checkId(entity, table, findings))));
+    }
+
+    /** This check looks for evidence against an assumption, so one that runs out of steps has found none. */
+    private static void bounded(Runnable check) {
+        new Budget().attempt(check);
+    }
+
+    private void checkStatement(Member member, SqlUse use, WriteContext context, FileFindings findings) {
+        for (KeyedRow row : steps.in(use, context, KeyedRow::in).distinct().toList()) {
+            ClaimTable table = Entities.of(module).all().stream()
+                    .filter(each -> use.language() == Operation.Language.ENTITIES
+                            && each.name().equalsIgnoreCase(row.table().name().name()))
+                    .flatMap(each -> tableOf(each).stream())
+                    .findFirst()
+                    .orElse(row.table());
+            List<Set<String>> key = IntStream.range(0, row.key().size())
+                    .mapToObj(i -> origins(
+                            member, use, table.keyColumns().get(i), row.key().get(i)))
+                    .toList();
+            if (row.isInsert()) {
+                checkInsert(member, use.at(), table, key, findings);
+            } else {
+                protocols.keysOf(table.name()).addHeld(key);
+            }
+        }
+    }
+
+    private Set<String> origins(Member member, SqlUse use, String column, KeyedRow.Part part) {
+        KeyOrigins origins = new KeyOrigins(graph, column);
+        if (part.parameter().isEmpty()) {
+            origins.add(part.literal().orElse("a query"));
+            return origins.names();
+        }
+        StatementRole.Bind bind = part.parameter().get();
+        declared.texts(use)
+                .limit(1)
+                .flatMap(text -> use.bound(bind.name(), bind.ordinal(), Placeholders.in(text)).stream())
+                .flatMap(bound -> valuesAt(member, bound.at()))
+                .forEach(value -> {
+                    String property = Names.property(Names.simple(bind.name()).replace("()", ""));
+                    boolean isObject = module.field(
+                                    graph.body(value.member()).type(value.at()).name(), property)
+                            .isPresent();
+                    origins.follow(value, isObject ? List.of(property) : List.of());
+                });
+        return origins.names();
+    }
+
+    /** A value is bound at an expression, or at the parameter of a mapper's method. */
+    private Stream<Mention> valuesAt(Member member, Span at) {
+        int position = member.method().parameters().stream()
+                .map(Parameter::span)
+                .toList()
+                .indexOf(at);
+        return position >= 0
+                ? graph.arguments(member, position)
+                : graph.members(member.in().file()).stream()
+                        .filter(each -> each.method().span().contains(at))
+                        .flatMap(each -> graph.body(each).syntax().expressions().stream()
+                                .filter(value -> value.span().equals(at))
+                                .map(value -> new Mention(each, value)));
+    }
+
+    private void checkGenerated(Mention at, FileFindings findings) {
+        if (!(at.at() instanceof Expression.Call call)) {
+            return;
+        }
+        TypedBody body = graph.body(at.member());
+        Entities.of(module)
+                .ofRows(orm.savedType(body, call))
+                .ifPresent(entity -> tableOf(entity).ifPresent(table -> {
+                    List<Set<String>> key = table.keyColumns().stream()
+                            .map(column -> origins(body, call, entity, column))
+                            .toList();
+                    if (ManagedEntities.deletes(call.name())) {
+                        protocols.keysOf(table.name()).addHeld(key);
+                    } else if (ManagedEntities.onlyInserts(call.name())
+                            || ManagedEntities.insertsOrUpdates(call.name())) {
+                        checkInsert(at.member(), call.span(), table, key, findings);
+                    }
+                }));
+    }
+
+    private Set<String> origins(TypedBody body, Expression.Call call, Entity entity, String column) {
+        KeyOrigins origins = new KeyOrigins(graph, column);
+        String attribute = Entities.of(module).attribute(entity, column);
+        if (ManagedEntities.deletes(call.name())) {
+            call.arguments()
+                    .forEach(each -> origins.follow(
+                            new Mention(body.member(), each),
+                            graph.isApplication(body.type(each).name()) ? List.of(attribute) : List.of()));
+        } else {
+            module.field(entity.className(), attribute)
+                    .ifPresent(field -> NewRows.valuesOf(orm, body.member(), call, entity, field)
+                            .forEach(each -> origins.follow(each, List.of())));
+        }
+        return origins.names();
+    }
+
+    private void checkInsert(Member member, Span at, ClaimTable table, List<Set<String>> key, FileFindings findings) {
+        DeletedKeys.Reuse reuse = key.contains(Set.of())
+                ? DeletedKeys.Reuse.NEVER
+                : protocols.keysOf(table.name()).ofInsert(member.in().file().path() + ":" + at.start(), key);
+        if (reuse == DeletedKeys.Reuse.NEVER) {
+            return;
+        }
+        boolean isShown = reuse == DeletedKeys.Reuse.SHOWN || (!table.hasStatus() && preparesClaim(member));
+        findings.add(
+                member,
+                isShown ? Rule.EpochReset : Rule.RepeatedKey,
+                at,
+                table.name(),
+                (isShown
+                                ? "This inserts a deleted key into " + table.name() + " again."
+                                : "Rows of " + table.name()
+                                        + " are deleted, and this insert may be given the key of one.")
+                        + " Its " + table.epochColumn()
+                        + " then starts again, so a stale worker of the deleted row can pass its claim check.",
+                "Keep the row and update it, or give each job a generated key, or draw every epoch from a sequence.");
+    }
+
+    /** Whether a method makes the row of a lock on the way to taking it. */
+    private boolean preparesClaim(Member member) {
+        return Links.of(graph).above(Stream.of(member)).stream()
+                .anyMatch(each -> module.methods().callee(each).claims());
+    }
+
+    /** Beside a single {@code @Id}, only the schema can tell whether another column is unique too. */
+    private void checkId(Entity entity, ClaimTable table, FileFindings findings) {
+        List<KnownField> fields = orm.entities().keyFields(entity);
+        List<Attribute> parts = fields.stream()
+                .flatMap(field -> orm.entities().isEmbeddable(module.typeOf(field))
+                        ? module.hierarchyOf(module.typeOf(field)).flatMap(Known::fields)
+                        : Stream.of(field))
+                .map(field -> Attribute.of(module, field))
+                .filter(Attribute::isPersistent)
+                .toList();
+        List<String> columns = parts.stream()
+                .map(each ->
+                        Entities.of(module).column(each.owner(), each.name()).toLowerCase(Locale.ROOT))
+                .toList();
+        if (!table.declaredKey().isEmpty()
+                && columns.containsAll(table.declaredKey())
+                && !table.declaredKey().containsAll(columns)
+                && parts.stream()
+                        .noneMatch(each -> each.annotation("GeneratedValue").isPresent())) {
+            Known in = entity.in();
+            findings.add(
+                    findings.allowances(in.type().annotations(), in),
+                    new Problem(
+                                    Rule.RepeatedKey,
+                                    in.type().annotations().stream()
+                                            .map(Annotation::span)
+                                            .findFirst()
+                                            .orElse(in.type().span()),
+                                    Optional.of(table.name().toString()),
+                                    SchemaMessages.keyNotUnique(table, columns).message(),
+                                    Optional.of(
+                                            "Declare all of these columns as keyColumns, and compare them in each claim check."))
+                            .in(in.file()));
+        }
+    }
+
+    private Optional<ClaimTable> tableOf(Entity entity) {
+        return entity.rows().stream()
+                .flatMap(each -> orm.declarations().claim(each).stream())
+                .filter(each -> !each.hasTicket())
+                .findFirst();
+    }
+}

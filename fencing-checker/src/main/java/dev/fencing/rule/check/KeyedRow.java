@@ -1,0 +1,97 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.proof.claim.ClaimProof;
+import dev.fencing.proof.claim.ClaimSetting;
+import dev.fencing.proof.claim.ClaimVerdict;
+import dev.fencing.proof.claim.RowKeys;
+import dev.fencing.proof.fence.InsertProof;
+import dev.fencing.proof.fence.InsertedRows;
+import dev.fencing.proof.fence.JobRowCheck;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.context.ConfiguredTables;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A statement that deletes a held row of a claim table by its key, or that inserts a row with a key of its own choice.
+ *
+ * @param key the value of each key column
+ */
+public record KeyedRow(ClaimTable table, boolean isInsert, List<Part> key) {
+
+    /** A bind parameter, or else a literal. A value that a query supplies has neither. */
+    public record Part(Optional<StatementRole.Bind> parameter, Optional<String> literal) {}
+
+    /** Returns those of a text. A ticket is never issued twice, so its table has none. */
+    public static List<KeyedRow> in(ClaimStatements statements, ParsedSql written, WriteContext context) {
+        ParsedSql text = ConfiguredTables.resolve(written, context.configuredTables(), statements.declarations());
+        List<KeyedRow> found = new ArrayList<>();
+        for (Write write : text.writes()) {
+            ClaimTable table = Target.tableOf(write)
+                    .flatMap(statements.declarations()::claim)
+                    .orElse(null);
+            if (table == null || table.hasTicket()) {
+                continue;
+            }
+            Map<String, Term> values = write instanceof Write.Delete delete
+                    ? deleted(delete, table, statements.setting(text, context))
+                    : inserted(write);
+            List<Part> key = table.keyColumns().stream()
+                    .flatMap(column -> Stream.ofNullable(values.get(column)))
+                    .flatMap(value -> part(value, text).stream())
+                    .toList();
+            if (!key.isEmpty() && key.size() == table.keyColumns().size()) {
+                found.add(new KeyedRow(table, write instanceof Write.Insert, key));
+            }
+        }
+        return found;
+    }
+
+    private static Map<String, Term> deleted(Write.Delete delete, ClaimTable table, ClaimSetting setting) {
+        boolean isFreeJob = table.hasStatus()
+                && ClaimProof.check(delete, table, ProofRules.CODE, setting) instanceof ClaimVerdict.Sound sound
+                && !sound.acknowledges();
+        return isFreeJob
+                ? Map.of()
+                : JobRowCheck.required(
+                        delete.target().alias().orElse(table.name().name()),
+                        delete.condition().parts());
+    }
+
+    private static Map<String, Term> inserted(Write write) {
+        Map<String, Term> values = new HashMap<>();
+        if (write instanceof Write.Insert insert) {
+            InsertProof.rows(insert.source())
+                    .flatMap(rows -> insert.columns().map(columns -> InsertedRows.values(columns, rows)))
+                    .orElse(Map.of())
+                    .forEach((column, all) ->
+                            all.stream().findFirst().ifPresent(value -> values.put(column, TermParser.parse(value))));
+        }
+        return values;
+    }
+
+    /** A default, a sequence or a function generates the key. */
+    private static Optional<Part> part(Term term, ParsedSql text) {
+        Term value = term instanceof Term.Cast cast ? cast.value() : term;
+        if (value instanceof Term.Parameter parameter) {
+            return Optional.of(new Part(
+                    Optional.of(new StatementRole.Bind(
+                            parameter.token().value(), RowKeys.ordinal(text.tokens(), parameter.token()))),
+                    Optional.empty()));
+        } else if (value instanceof Term.Text || value instanceof Term.Numeral) {
+            return Optional.of(new Part(Optional.empty(), Optional.of(value.toString())));
+        }
+        return Optional.of(new Part(Optional.empty(), Optional.empty())).filter(any -> value instanceof Term.Column);
+    }
+}
