@@ -6,6 +6,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.Table;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.ibatis.annotations.Delete;
@@ -17,6 +18,7 @@ import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Transactional;
 
 @Entity
@@ -59,6 +61,7 @@ class Shard {
 class Enqueues {
     @Autowired JdbcTemplate jdbc;
     @Autowired EntityManager entities;
+    @Autowired JdbcClient client;
     @Autowired Mails mails;
     @Autowired Tasks tasks;
 
@@ -73,6 +76,18 @@ class Enqueues {
     private void again(long key) {
         // expect: EpochReset
         jdbc.update("INSERT INTO tasks (id, status) VALUES (?, 'pending')", key);
+
+        // expect: EpochReset
+        jdbc.update("INSERT INTO tasks (status, id) VALUES (?, ?)", new Object[] {"pending", key});
+
+        // expect: EpochReset
+        jdbc.update("INSERT INTO tasks (id, status) VALUES (?, 'pending')", statement -> statement.setLong(1, key));
+
+        // expect: EpochReset
+        client.sql("INSERT INTO tasks (id, status) VALUES (:id, 'pending')").param("id", key).update();
+
+        // expect: EpochReset
+        client.sql("INSERT INTO tasks (id, status) VALUES (:id, 'pending')").params(Map.of("id", key)).update();
     }
 
     @Transactional

@@ -47,8 +47,9 @@ class Takes {
     }
 
     void keepsTicket(String ticket) {
-        if (run(ticket)) {
-            pool.execute(() -> next(ticket));
+        String mine = ticket;
+        if (run(mine)) {
+            pool.execute(() -> next(mine));
         }
     }
 

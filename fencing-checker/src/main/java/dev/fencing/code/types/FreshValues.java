@@ -40,8 +40,8 @@ public final class FreshValues {
     private final FinalFields fields;
     private final Set<Expression> active = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** The use through which each parameter is being followed to its callers. */
-    private final IdentityHashMap<Object, Expression> entered = new IdentityHashMap<>();
+    /** The parameters that are being followed to their callers. */
+    private final Set<Object> entered = Collections.newSetFromMap(new IdentityHashMap<>());
 
     public FreshValues(ProgramIndex module) {
         this.module = module;
@@ -87,10 +87,36 @@ public final class FreshValues {
         }
         BodyTypes types = BodyTypes.in(module, use.member());
         Optional<Repeated> found = first(types.syntax().sources().ends(use.at()).stream()
-                .map(end -> ofEnd(types, new Mention(use.member(), end), path)
+                .map(end -> withRecursion(types, use, end, path)
                         .or(() -> Optional.of(new Repeated(use, "is made once for several claims"))
                                 .filter(any -> new Repetition(types).repeats(use.at(), end)))));
         active.remove(use.at());
+        return found;
+    }
+
+    /** Recursion is a loop, so a method must not use a parameter and also pass it to its own next call. */
+    private Optional<Repeated> withRecursion(BodyTypes types, Mention use, Expression end, List<KnownField> path) {
+        Member member = use.member();
+        int index = types.syntax().variable(end).map(member::positionOf).orElse(-1);
+        // A decorator's calls of its interface only seem recursive. A claim method that tries again returns one claim.
+        boolean onlyPassesOn = types.syntax()
+                .consumer(use.at())
+                .filter(call -> call.name().equals(member.method().name()))
+                .isPresent();
+        if (index < 0 || module.methods().callee(member).claims()) {
+            return ofEnd(types, new Mention(member, end), path);
+        }
+        Parameter parameter = member.method().parameters().get(index);
+        if (entered.contains(parameter)) {
+            return Optional.of(new Repeated(use, "is passed on to the next round, and so serves several claims"));
+        } else if (onlyPassesOn) {
+            return ofEnd(types, new Mention(member, end), path);
+        }
+        entered.add(parameter);
+        Optional<Repeated> found = ofEnd(types, new Mention(member, end), path)
+                .or(() -> ofArguments(
+                        new Usages(module).recursiveCalls(member).toList(), index, each -> trace(each, path)));
+        entered.remove(parameter);
         return found;
     }
 
@@ -138,35 +164,7 @@ public final class FreshValues {
         }
         int index = BodySyntax.position(name.member().method().parameters(), parameter);
         List<Mention> calls = fields.calls(name.member());
-        if (index < 0 || (calls.isEmpty() && !mayLackCallers)) {
-            return unproved(name);
-        }
-        // Recursion is a loop: the method uses the value, and also passes it to its own next call.
-        Expression first = entered.putIfAbsent(parameter, name.at());
-        if (first != null && !first.span().equals(name.at().span()) && !delegates(syntax, name.member(), first)) {
-            return Optional.of(new Repeated(name, "is passed on to the next round, and so serves several claims"));
-        }
-        // A claim method that tries again still returns one claim.
-        Stream<Mention> rounds = module.methods().callee(name.member()).claims()
-                        || delegates(syntax, name.member(), name.at())
-                ? Stream.empty()
-                : new Usages(module)
-                        .recursiveCalls(name.member())
-                        .filter(call -> !call.at().span().contains(name.at().span()));
-        Optional<Repeated> found =
-                ofArguments(Stream.concat(calls.stream(), rounds).toList(), index, judge);
-        if (first == null) {
-            entered.remove(parameter);
-        }
-        return found;
-    }
-
-    /** A decorator's calls of its interface only seem to be recursive. */
-    private static boolean delegates(BodySyntax syntax, Member method, Expression argument) {
-        return Trees.hasAnnotation(method.method().annotations(), "Override")
-                && syntax.consumer(argument)
-                        .filter(call -> call.name().equals(method.method().name()))
-                        .isPresent();
+        return index < 0 || (calls.isEmpty() && !mayLackCallers) ? unproved(name) : ofArguments(calls, index, judge);
     }
 
     private Optional<Repeated> ofArguments(List<Mention> calls, int index, Judge judge) {

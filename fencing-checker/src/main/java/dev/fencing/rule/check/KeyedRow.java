@@ -55,7 +55,20 @@ public record KeyedRow(ClaimTable table, boolean isInsert, List<Part> key) {
                 found.add(new KeyedRow(table, write instanceof Write.Insert, key));
             }
         }
-        return found;
+        return found.stream().map(row -> row.fedBy(found)).toList();
+    }
+
+    /**
+     * In {@code WITH old AS (DELETE … RETURNING id) INSERT … SELECT id FROM old}, the query supplies the deleted key.
+     */
+    private KeyedRow fedBy(List<KeyedRow> all) {
+        boolean isQueried = key.stream()
+                .allMatch(each -> each.parameter().isEmpty() && each.literal().isEmpty());
+        return all.stream()
+                .filter(each -> isQueried && !each.isInsert() && each.table().equals(table))
+                .findFirst()
+                .map(delete -> new KeyedRow(table, true, delete.key()))
+                .orElse(this);
     }
 
     private static Map<String, Term> deleted(Write.Delete delete, ClaimTable table, ClaimSetting setting) {

@@ -9,6 +9,7 @@ import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.entity.NewRows;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Attribute;
@@ -24,6 +25,7 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
@@ -58,6 +60,7 @@ public final class RepeatedKeyCheck {
     private final ProgramIndex module;
     private final DeclaredSql declared;
     private final ClaimSteps steps;
+    private final MethodSummaries summaries;
     private final Protocols protocols;
 
     public RepeatedKeyCheck(
@@ -72,6 +75,7 @@ public final class RepeatedKeyCheck {
         this.declared = declared;
         this.steps = new ClaimSteps(declared, orm.declarations(), queries, summaries);
         this.protocols = protocols;
+        this.summaries = summaries;
     }
 
     public void check(SourceFile file, List<MethodState> bodies, FileFindings findings) {
@@ -138,7 +142,7 @@ public final class RepeatedKeyCheck {
         declared.texts(use)
                 .limit(1)
                 .flatMap(text -> use.bound(bind.name(), bind.ordinal(), Placeholders.in(text)).stream())
-                .flatMap(bound -> valuesAt(member, bound.at()))
+                .flatMap(bound -> valuesAt(member, bound.at(), bind))
                 .forEach(value -> {
                     String property = Names.property(Names.simple(bind.name()).replace("()", ""));
                     boolean isObject = module.field(
@@ -150,7 +154,7 @@ public final class RepeatedKeyCheck {
     }
 
     /** A value is bound at an expression, or at the parameter of a mapper's method. */
-    private Stream<Mention> valuesAt(Member member, Span at) {
+    private Stream<Mention> valuesAt(Member member, Span at, StatementRole.Bind bind) {
         int position = member.method().parameters().stream()
                 .map(Parameter::span)
                 .toList()
@@ -158,10 +162,42 @@ public final class RepeatedKeyCheck {
         return position >= 0
                 ? graph.arguments(member, position)
                 : graph.members(member.in().file()).stream()
-                        .filter(each -> each.method().span().contains(at))
-                        .flatMap(each -> graph.body(each).syntax().expressions().stream()
-                                .filter(value -> value.span().equals(at))
-                                .map(value -> new Mention(each, value)));
+                        .filter(each -> each.hasBody() && each.method().span().contains(at))
+                        .flatMap(each -> summaries
+                                .body(module.methods().callee(each))
+                                .flatMap(body -> new ClaimValues(body).traced())
+                                .flatMap(values -> values.argumentAt(at))
+                                .stream()
+                                .flatMap(value -> within(each, value, bind)));
+    }
+
+    /** One argument may hold all values, as an array or a map. */
+    private Stream<Mention> within(Member member, Expression argument, StatementRole.Bind bind) {
+        TypedBody body = graph.body(member);
+        if (body.syntax().initialValue(argument).orElse(argument) instanceof Expression.Array all) {
+            return all.elements().stream().skip(bind.ordinal()).limit(1).map(each -> new Mention(member, each));
+        }
+        List<Mention> entries = Containers.isValue(body.type(argument).name())
+                ? List.of()
+                : entries(
+                        member,
+                        Stream.concat(
+                                body.syntax().ingredients(argument),
+                                body.syntax().usesOf(argument).flatMap(use -> body.syntax().calledOn(use).stream())),
+                        bind.name());
+        return entries.isEmpty() ? Stream.of(new Mention(member, argument)) : entries.stream();
+    }
+
+    /** Returns the arguments that follow a name, as in {@code put("id", id)}. */
+    private List<Mention> entries(Member member, Stream<? extends Expression> code, String name) {
+        return code.filter(each -> each instanceof Expression.Call || each instanceof Expression.New)
+                .map(each -> graph.body(member).syntax().asCall(each).arguments())
+                .flatMap(all -> IntStream.range(1, all.size())
+                        .filter(i -> all.get(i - 1) instanceof Expression.Text text
+                                && text.text().text().equals(name))
+                        .mapToObj(all::get))
+                .map(each -> new Mention(member, each))
+                .toList();
     }
 
     private void checkGenerated(Mention at, FileFindings findings) {
