@@ -7,6 +7,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -28,6 +29,13 @@ import java.util.stream.Stream;
 public final class BaselineMatcher {
 
     private static final int MAX_NAMED = 3;
+
+    /** Orders entries by everything that their key leaves out. */
+    private static final Comparator<BaselineEntry> BY_CONTENT = Comparator.comparing(
+                    (BaselineEntry each) -> each.text())
+            .thenComparing(BaselineEntry::table)
+            .thenComparing(each -> each.owner().evidence())
+            .thenComparing(each -> each.owner().methods().toString());
 
     private final Baseline baseline;
     private final SourceView view;
@@ -312,8 +320,10 @@ public final class BaselineMatcher {
                                 ? legacy.isKept(each)
                                 : !checked.test(each) || (added.isEmpty() && isHeld(each))))
                 .map(each -> each.isLegacy() ? each : each.withCount(pairing.unused(each)));
+        // Writes that share an entry can differ in their text, and the first one gives it. The maps have no fixed
+        // order.
         return new Baseline(Stream.of(entries.values().stream(), unconverted, unmatched)
-                .flatMap(Function.identity())
+                .flatMap(each -> each.sorted(BY_CONTENT))
                 .toList());
     }
 

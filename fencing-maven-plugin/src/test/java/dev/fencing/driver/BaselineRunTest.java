@@ -8,7 +8,13 @@ import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.report.ConsoleReport;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +94,26 @@ class BaselineRunTest extends CheckedFolder {
         assertThat(pruned(config())).containsExactly("db/b.sql 1");
         assertThat(CheckRun.of(config()).outdated().entries()).isEmpty();
         assertThat(CheckRun.of(config()).baselined()).hasSize(1);
+    }
+
+    @Test
+    void aSharedEntryHasTheSameTextInAnyOrder() throws IOException {
+        Path file = folder.resolve("fencing-baseline.json");
+        List<String> spellings = new ArrayList<>(List.of(" = 1 + 1", "=1+1", " =1+1", "= 1+1", "=1 +1"));
+        Set<String> baselines = new HashSet<>();
+        for (int i = 0; i < spellings.size(); i++) {
+            Collections.rotate(spellings, 1);
+            write(
+                    "db/a.sql",
+                    spellings.stream().map(each -> STALE.replace(" = 0", each)).collect(Collectors.joining()));
+            Files.delete(file);
+            BaselineRun.write(List.of(ModuleConfig.alone(config())), line -> {});
+            baselines.add(Files.readString(file));
+            assertThat(pruned(config())).contains("db/a.sql 5");
+            baselines.add(Files.readString(file));
+        }
+
+        assertThat(baselines).hasSize(1);
     }
 
     @Test
