@@ -43,10 +43,19 @@ final class OnDemandTest {
 
     @Test
     @Tag("slow")
-    void aSampleOfTheLabelledCases() {
+    void everyCaseWithAClaimTable() {
+        assertThat(Corpus.java())
+                .filteredOn(OnDemandTest::hasClaimTable)
+                .hasSizeGreaterThan(40)
+                .allSatisfy(OnDemandTest::assertSame);
+    }
+
+    @Test
+    @Tag("slow")
+    void aSampleOfTheOtherCases() {
         List<JavaCase> cases = new ArrayList<>(Corpus.java());
         Collections.shuffle(cases, new Random(Long.getLong("fencing.seed", 1)));
-        cases.subList(0, 40).forEach(OnDemandTest::assertSame);
+        cases.stream().limit(40).filter(each -> !hasClaimTable(each)).forEach(OnDemandTest::assertSame);
     }
 
     @Test
@@ -197,6 +206,11 @@ final class OnDemandTest {
                         List.of(copy),
                         List.of(),
                         List.of())));
+    }
+
+    private static boolean hasClaimTable(JavaCase labelled) {
+        return !labelled.option("ClaimTables").isEmpty()
+                || labelled.files().stream().anyMatch(file -> file.text().contains("ClaimTable("));
     }
 
     private static void assertSame(JavaCase labelled) {
