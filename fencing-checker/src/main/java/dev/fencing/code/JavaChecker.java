@@ -6,9 +6,9 @@ import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.MemberChecker;
 import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
-import dev.fencing.code.checks.claims.HeldEntities;
 import dev.fencing.code.checks.claims.LockedQueryCheck;
 import dev.fencing.code.checks.claims.RepeatedKeyCheck;
+import dev.fencing.code.checks.claims.RowStatementCheck;
 import dev.fencing.code.checks.claims.TicketFinders;
 import dev.fencing.code.checks.claims.WorkerCallCheck;
 import dev.fencing.code.checks.entities.OrmRules;
@@ -211,14 +211,10 @@ public final class JavaChecker {
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         this.unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         this.jobStarts = new JobStartCheck(orm, paths);
-        this.claimEntities = new ClaimEntityCheck(
-                module,
-                declarations,
-                mapperSql.keySet(),
-                protocols,
-                new HeldEntities(module, analyses.heldRows(), queries));
+        this.claimEntities =
+                new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, analyses.heldRows());
         this.lockedQueries = new LockedQueryCheck(declaredSql, queries);
-        this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries);
+        this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries, claimEntities.changes());
         this.workerFaults = analyses.faults();
         this.repeatedKeys = new RepeatedKeyCheck(orm, declaredSql, queries, summaries, protocols);
         this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
@@ -302,6 +298,11 @@ public final class JavaChecker {
 
     /** Entity changes and the paths to other files' writes are found without evaluating any member. */
     private Optional<Predicate<Span>> selected(SourceFile file) {
+        // No SQL shows that these methods present an epoch.
+        if (!declarations.claims().isEmpty()
+                && orm.graph().members(file).stream().anyMatch(transactions.javaChecks()::areReachedFrom)) {
+            return Optional.of(member -> true);
+        }
         boolean isNeeded = followsPaths || jobStarts.isNeeded() || claimEntities.isNeeded(file);
         return demand.in(file)
                 .or(() -> isNeeded || unexplained.mayBeIn(file) ? Optional.of(member -> false) : Optional.empty());
@@ -474,7 +475,13 @@ public final class JavaChecker {
                 .toList();
         rules.checkFile(bodies, unexplained);
         lockedQueries.check(file, bodies, rules.found());
-        claimEntities.check(file, bodies, () -> MemberChecker.statements(bodies), rules.found());
+        RowStatementCheck rows = new RowStatementCheck(module, sql, queries);
+        claimEntities.check(file, bodies, () -> MemberChecker.statements(bodies), rows, rules.found());
+        if (!declarations.claims().isEmpty()) {
+            orm.graph()
+                    .members(file)
+                    .forEach(each -> rows.checkComparisons(each, transactions.javaChecks(), rules.found()));
+        }
         repeatedKeys.check(file, bodies, rules.found());
         evaluated.forEach(new BudgetCheck(demand, rules.found())::check);
         Diagnostics.record(() -> evaluated.stream()

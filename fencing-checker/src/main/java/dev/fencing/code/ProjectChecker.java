@@ -22,6 +22,12 @@ public final class ProjectChecker {
         this.checker = JavaChecker.inProject(sources, declarations, sql, surroundings, today);
     }
 
+    /** Sets up the analyses of a module, which a later checker with the same protocols takes over. */
+    public static void followLocks(
+            Module sources, Declarations declarations, FenceChecker sql, Surroundings surroundings, LocalDate today) {
+        JavaChecker.inProject(sources, declarations, sql, surroundings, today);
+    }
+
     public CheckResult check(SourceFile file) {
         return checker.check(file);
     }

@@ -296,6 +296,21 @@ public final class JavaSources {
         return new MarkedSessions(index(), writes);
     }
 
+    /** Lets the rules for a mapper file's statements ask which rows their callers hold. */
+    public void followLocks(
+            Declarations declarations,
+            FenceChecker checker,
+            LocalDate today,
+            Map<String, List<SqlSource>> mapperSql,
+            Set<String> unreliable) {
+        ProjectChecker.followLocks(
+                module,
+                declarations,
+                checker,
+                new Surroundings(Set.of(), Map.of(), mapperSql, others, List.of(), unreliable),
+                today);
+    }
+
     /** Whether only fenced jobs call a mapper's method, on the pool of their lease. */
     public boolean runsOnlyInJobs(String method) {
         return MapperMethods.runsOnlyInJobs(index(), method);

@@ -178,7 +178,8 @@ record Boundaries(Interpreter run) {
                 entry.with(connection, Optional.of(Transaction.begin(false))),
                 Tracked.on(connection),
                 code,
-                (state, thrown) -> {
+                (open, thrown) -> {
+                    State state = run.loaded.ending(connection, open);
                     if (followsCommit) {
                         run.mayCommit(state, Gap.AFTER_COMMIT);
                     }

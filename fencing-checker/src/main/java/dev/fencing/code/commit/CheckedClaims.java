@@ -1,7 +1,9 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.rule.check.StatementRole;
+import dev.fencing.table.ClaimTable;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,23 +47,34 @@ record CheckedClaims(Interpreter run) {
                 && !run.model.claimMethods().mayAlwaysClaim(check.table(), check.constantKey())) {
             return flawed(call, "selects its row by a constant that is not known to be the key of the claim");
         }
-        Set<ClaimId> claims = new HashSet<>(epoch.claims());
-        for (Map.Entry<String, StatementRole.Bind> each : check.key().entrySet()) {
-            Tracked key = valueOf(sql, each.getValue(), call, state);
-            claims.addAll(run.keys.rowsOf(key));
-            boolean isKey = run.keys.isKey(
-                    new ClaimKeys.Column(each.getKey(), check.table().hasTicket()), key, epoch);
-            if (check.hasKey()
-                    && !(isKey
-                            && claims.containsAll(key.claims())
-                            && (key.exact() || !check.table().hasTicket()))) {
-                run.goal.flaw(Gap.otherKey(call.frame().member()));
-                return Set.of();
-            }
-        }
-        if (sql.isMapperQuery()
+        Map<String, Tracked> key = new LinkedHashMap<>();
+        check.key().forEach((column, parameter) -> key.put(column, valueOf(sql, parameter, call, state)));
+        Set<ClaimId> claims = ofKey(check.table(), key, check.hasKey(), epoch);
+        if (claims.isEmpty()) {
+            run.goal.flaw(Gap.otherKey(call.frame().member()));
+        } else if (sql.isMapperQuery()
                 && state.on(connection).filter(Transaction::failed).isPresent()) {
             return flawed(call, "may be answered from the session's cache, after a failed statement");
+        }
+        return claims;
+    }
+
+    /** Returns the claims that are checked if the row with this key has this epoch. */
+    Set<ClaimId> ofRow(ClaimTable table, List<Tracked> values, Tracked epoch) {
+        Map<String, Tracked> key = new LinkedHashMap<>();
+        values.forEach(each -> key.put(table.keyColumns().get(key.size()), each));
+        return epoch.claim().isPresent() && epoch.exact() && epoch.epoch() ? ofKey(table, key, true, epoch) : Set.of();
+    }
+
+    private Set<ClaimId> ofKey(ClaimTable table, Map<String, Tracked> values, boolean isWhole, Tracked epoch) {
+        Set<ClaimId> claims = new HashSet<>(epoch.claims());
+        for (Map.Entry<String, Tracked> each : values.entrySet()) {
+            Tracked key = each.getValue();
+            claims.addAll(run.keys.rowsOf(key));
+            boolean isKey = run.keys.isKey(new ClaimKeys.Column(each.getKey(), table.hasTicket()), key, epoch);
+            if (isWhole && !(isKey && claims.containsAll(key.claims()) && (key.exact() || !table.hasTicket()))) {
+                return Set.of();
+            }
         }
         return claims;
     }

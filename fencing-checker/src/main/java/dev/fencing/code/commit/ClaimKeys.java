@@ -49,6 +49,11 @@ final class ClaimKeys {
         return value.named(Optional.of(Identity.at(place)));
     }
 
+    /** Returns the position of the first method's operand that has an origin. */
+    Optional<Integer> positionOf(int origin) {
+        return Optional.ofNullable(parameters.get(origin));
+    }
+
     void claimed(Set<ClaimId> claims, List<Tracked> arguments) {
         claims.forEach(claim -> claimedBy.put(
                 claim,

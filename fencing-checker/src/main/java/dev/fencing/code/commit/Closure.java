@@ -15,12 +15,10 @@ record Closure(Expression code, Frame definedIn, Optional<Tracked> receiver) {
         return code instanceof Expression.Lambda lambda
                 ? lambda.parameters().size()
                 : code instanceof Expression.New created
-                        ? created.body()
-                                .orElseThrow()
-                                .methods()
-                                .get(0)
-                                .parameters()
-                                .size()
+                        ? created.body().orElseThrow().methods().stream()
+                                .mapToInt(method -> method.parameters().size())
+                                .max()
+                                .orElse(0)
                         : -1;
     }
 

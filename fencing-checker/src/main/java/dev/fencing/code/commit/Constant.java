@@ -67,14 +67,14 @@ record Constant(Kind kind, long number, String name) {
         return new Constant(Kind.TEXT, 0, text);
     }
 
-    /** Returns the value as a literal of JPQL. */
-    Optional<String> asSql(String type) {
+    /** Returns the value as a literal of SQL. */
+    Optional<String> asSql() {
         return switch (kind) {
             case NULL, TRUE, FALSE -> Optional.of(kind.name());
             case NUMBER -> Optional.of(String.valueOf(number));
-            case ENUM -> Optional.of(type + "." + name);
+
             case TEXT -> Optional.of("'" + name.replace("'", "''") + "'");
-            case UNKNOWN, NOT_NULL, ROWS, NO_ROWS, EMPTY_CURSOR -> Optional.empty();
+            case UNKNOWN, ENUM, NOT_NULL, ROWS, NO_ROWS, EMPTY_CURSOR -> Optional.empty();
         };
     }
 

@@ -7,7 +7,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.check.StatementRole;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +25,8 @@ record DatabaseCalls(Interpreter run) {
         Set<Site> sites = run.goal.sitesAt(run.root(frame, change), frame.body(), Optional.of(change)).stream()
                 .filter(site -> run.model.changesEntity(frame.body(), change, site))
                 .collect(Collectors.toSet());
-        if (!sites.isEmpty()) {
-            run.goal.changed(frame, change, operands, state);
-        }
-        if (operands.size() == 2) {
-            frame.body()
-                    .field(Trees.changedBy(change).orElse(change))
-                    .ifPresent(field -> run.goal.stored(frame, change, field, operands.get(1)));
+        if (!sites.isEmpty() && run.goal.needsStores()) {
+            return run.changes.reached(frame, change, sites, operands, state);
         }
         ConnectionId context = entity.handle().context().or(ConnectionId.THREAD);
         return sites.isEmpty()
@@ -194,21 +188,15 @@ record DatabaseCalls(Interpreter run) {
         Tracked result = Containers.isValue(type.name()) ? value.with(Tracked.Handle.NONE) : value;
         Sent statement = new Sent(run, call, connection, sql);
         if (claims.isEmpty()) {
+            boolean isCandidate = result.claims().isEmpty()
+                    && (roles.stream().anyMatch(StatementRole::readsClaims)
+                            || run.model.sql.jobTableOf(type.content().name()).isPresent());
             return run.ownClaims.isClaim(statement, state)
                     ? run.ownClaims.send(statement, state.giving(result), answer)
-                    : List.of(run.goal.answered(
+                    : answered(
                             statement,
                             claims,
-                            run.identities.loaded(
-                                    call,
-                                    state.giving(
-                                            result.asCandidate(result.claims().isEmpty()
-                                                    && (roles.stream().anyMatch(StatementRole::readsClaims)
-                                                            || run.model
-                                                                    .sql
-                                                                    .jobTableOf(type.content()
-                                                                            .name())
-                                                                    .isPresent()))))));
+                            run.identities.loaded(call, state.giving(result.asCandidate(isCandidate))));
         }
         State found = state.update(
                 connection,
@@ -216,15 +204,19 @@ record DatabaseCalls(Interpreter run) {
                         run.goal.countsClaims() ? ClaimId.union(claims, Set.of(ClaimId.CANDIDATES)) : claims));
         List<State.Result> results = new ArrayList<>();
         answer.apply(found, true)
-                .forEach(each -> results.add(run.goal.answered(
+                .forEach(each -> results.addAll(answered(
                         statement, claims, each.with(result.is(each.value().constant())))));
         answer.apply(state, false)
-                .forEach(each -> results.add(run.goal.answered(
+                .forEach(each -> results.addAll(answered(
                         statement,
                         Set.of(),
                         run.goal
-                                .missed(statement, claims, each)
+                                .missed(connection, claims, each)
                                 .giving(result.is(each.value().constant())))));
         return results;
+    }
+
+    private List<State.Result> answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+        return run.queries.answered(statement, !checked.isEmpty(), run.goal.answered(statement, checked, result));
     }
 }

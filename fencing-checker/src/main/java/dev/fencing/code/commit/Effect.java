@@ -10,6 +10,14 @@ enum Effect {
     CHECKS_IN_WRITE,
     /** It queries a claim table. */
     READS_JOBS,
+    /** It tries to lock rows of a claim table, with a query that is no claim check. */
+    LOCKS_JOBS,
+    /** It locks one such row by its key. */
+    LOCKS_KEY,
+    /** It may put a job's entity into the persistence context. */
+    LOADS_JOBS,
+    /** It may clear that context, or change jobs behind it. */
+    BYPASSES_ENTITIES,
     /** It may add a job to a claim table. */
     ENQUEUES,
     /** It takes a claim from a thread-local variable. */

@@ -3,6 +3,7 @@ package dev.fencing.code.commit;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.models.orm.PersistenceContexts;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
@@ -24,6 +25,7 @@ final class Effects {
     private final TransactionModel model;
     private final Summary ofCalls = new Summary(this::ofCalls);
     private final Summary ofStatements = new Summary(this::ofStatements);
+    private final Summary ofEntities = new Summary(this::ofEntities);
     private @Nullable Set<Member> aboveChecks;
 
     Effects(TransactionModel model) {
@@ -31,7 +33,10 @@ final class Effects {
     }
 
     boolean has(Member member, Effect effect) {
-        return summary(effect).withCallees.get(member).contains(effect);
+        return summary(effect).withCallees.get(member).contains(effect)
+                || (effect == Effect.CHECKS
+                        && has(member, Effect.LOCKS_KEY)
+                        && model.javaChecks.areReachedFrom(member));
     }
 
     boolean hasItself(Member member, Effect effect) {
@@ -49,13 +54,15 @@ final class Effects {
                             .members()
                             .filter(each -> model.sql.mayNameClaimTable(each) && hasItself(each, Effect.CHECKS)));
         }
-        return aboveChecks.contains(member);
+        return aboveChecks.contains(member) || model.javaChecks.areReachedFrom(member);
     }
 
     private Summary summary(Effect effect) {
         return switch (effect) {
             case DATABASE, SNEAKS, READS_CONTEXT -> ofCalls;
-            case CHECKS, CHECKS_IN_WRITE, READS_JOBS, ENQUEUES, UNSEEN -> ofStatements;
+            case LOADS_JOBS -> ofEntities;
+            case CHECKS, BYPASSES_ENTITIES, LOCKS_JOBS, LOCKS_KEY, CHECKS_IN_WRITE, READS_JOBS, ENQUEUES, UNSEEN ->
+                ofStatements;
         };
     }
 
@@ -93,6 +100,10 @@ final class Effects {
         Set<Effect> found = EnumSet.noneOf(Effect.class);
         List<StatementRole> statements = model.sql.mayNameClaimTable(member) ? model.statementsIn(member) : List.of();
         for (StatementRole role : statements) {
+            found.addAll(locks(role));
+            if (role.changesJobs()) {
+                found.add(Effect.BYPASSES_ENTITIES);
+            }
             if (role.check().isPresent() || role.flaw().isPresent()) {
                 found.add(Effect.CHECKS);
             } else if (role.checkedTable().isPresent()) {
@@ -105,6 +116,10 @@ final class Effects {
         }
         TypedBody body = model.graph.body(member);
         for (Expression.Call call : body.syntax().calls()) {
+            model.sql.lockingFind(body, call).ifPresent(each -> found.addAll(locks(each.role())));
+            if (PersistenceContexts.isClearedBy(body, call)) {
+                found.add(Effect.BYPASSES_ENTITIES);
+            }
             if (model.sql.savesJob(body, call)) {
                 found.add(Effect.ENQUEUES);
             } else if (passesCheckedWrite(body, call)) {
@@ -115,6 +130,21 @@ final class Effects {
             found.add(Effect.UNSEEN);
         }
         return found;
+    }
+
+    private static Set<Effect> locks(StatementRole role) {
+        return role.rowRead()
+                .filter(each -> each.hasLock() && role.check().isEmpty())
+                .map(each ->
+                        each.key().isEmpty() ? Set.of(Effect.LOCKS_JOBS) : Set.of(Effect.LOCKS_JOBS, Effect.LOCKS_KEY))
+                .orElse(Set.of());
+    }
+
+    private Set<Effect> ofEntities(Member member) {
+        TypedBody body = model.graph.body(member);
+        return body.syntax().calls().stream().anyMatch(call -> model.jobLoads.mayLoad(body, call))
+                ? Set.of(Effect.LOADS_JOBS)
+                : Set.of();
     }
 
     private boolean passesCheckedWrite(TypedBody body, Expression.Call call) {

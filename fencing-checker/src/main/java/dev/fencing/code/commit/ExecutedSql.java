@@ -7,6 +7,7 @@ import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.entity.LateLocks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Language;
@@ -204,6 +205,10 @@ final class ExecutedSql {
 
     /** Returns the statements of a library's call. Its SQL may come from the calls that have led to it. */
     List<Sql> of(TypedBody body, Expression.Call call, List<Position> callers) {
+        Optional<Sql> find = lockingFind(body, call);
+        if (find.isPresent()) {
+            return List.of(find.get());
+        }
         List<Sql> known = body(body.member()).executed().getOrDefault(call.span(), List.of());
         boolean isUnknown = known.isEmpty()
                 ? body.operations(call).stream().anyMatch(each -> StatementApis.takesAnySql(body.owner(call), each))
@@ -218,6 +223,42 @@ final class ExecutedSql {
                                 .flatMap(each -> passedTo(each.member(), each.span()).stream())
                                 .toList()
                         : own);
+    }
+
+    /** Returns the query that {@code find(Job.class, id, PESSIMISTIC_WRITE)} stands for. */
+    Optional<Sql> lockingFind(TypedBody body, Expression.Call call) {
+        if (!call.name().equals("find")
+                || call.arguments().size() != 3
+                || !EntityLocking.locksRows(Trees.nameOf(call.arguments().get(2)))
+                || !ManagedEntities.isSession(body.owner(call))) {
+            return Optional.empty();
+        }
+        return Entities.of(module)
+                .of(body.type(call).name())
+                .flatMap(entity -> entities.claim(TableName.of(entity.name())).map(table -> {
+                    StatementRole role = StatementRole.of(
+                            module.sql()
+                                    .parse(SqlText.of("SELECT e FROM " + entity.name() + " e WHERE e."
+                                            + table.keyColumns().get(0) + " = ?1")),
+                            entities,
+                            true);
+                    Optional<String> flaw = new LateLocks(graph).ofFind(entity);
+                    return new Sql(
+                            flaw.isPresent() ? role.withoutCheck(flaw) : role,
+                            Operation.Outcome.NOTHING,
+                            (parameter, given, state) ->
+                                    Optional.of(new Bound(given.arguments().get(1), List.of())),
+                            false);
+                }));
+    }
+
+    /** Returns a claim table as it is declared, also if a query names it by its entity. */
+    ClaimTable declarationOf(ClaimTable table) {
+        return declarations.claim(tableOf(table)).orElse(table);
+    }
+
+    boolean hasClaimTables() {
+        return !declarations.claims().isEmpty();
     }
 
     /** Returns the roles of the SQL strings among the arguments of a call. */
@@ -346,7 +387,9 @@ final class ExecutedSql {
     private StatementRole role(ParsedSql text, SqlUse use, boolean isLocked) {
         boolean namesEntities = use.language() == Language.ENTITIES;
         StatementRole role = StatementRole.of(text, namesEntities ? entities : declarations, isLocked && namesEntities);
-        boolean isOfClaims = role.check().isPresent() || role.rowWrite().isPresent();
+        boolean isOfClaims = role.check().isPresent()
+                || role.rowWrite().isPresent()
+                || role.rowRead().isPresent();
         return isOfClaims
                         && (use.is(SqlUse.Trait.INCOMPLETE)
                                 || Expansion.allStrings(use.text()).isEmpty())

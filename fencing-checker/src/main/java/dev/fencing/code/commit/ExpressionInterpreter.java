@@ -24,7 +24,10 @@ record ExpressionInterpreter(Interpreter run) {
 
     List<State.Result> evaluate(Frame frame, Expression code, State state) {
         Budget.spend(100);
-        List<State.Result> results = value(frame, code, state);
+        Optional<RowValue.AllOf> listed =
+                run.followsRows ? KnownValues.listed(run.model.graph, frame.body(), code) : Optional.empty();
+        List<State.Result> results = listed.map(each -> List.of(state.giving(Tracked.INPUT.holding(each))))
+                .orElseGet(() -> value(frame, code, state));
         // A closure is followed only into a call or a variable. From anywhere else, any code may run it.
         return State.Result.merge(results.stream()
                 .map(each -> each.with(run.keys.ofValue(each.value())))
@@ -128,17 +131,40 @@ record ExpressionInterpreter(Interpreter run) {
                 .map(Expression.class::cast)
                 .toList();
         return operands(frame, parts, state).stream()
-                .map(each -> computed(frame, code, valuesOf(frame, parts, each), each))
+                .flatMap(each -> applied(frame, code, valuesOf(frame, parts, each), each).stream())
                 .toList();
     }
 
-    private State.Result computed(Frame frame, Expression code, List<Tracked> parts, State state) {
-        Tracked value = Tracked.from(parts);
+    private List<State.Result> applied(Frame frame, Expression code, List<Tracked> parts, State state) {
+        String operator = code instanceof Expression.Assignment assignment
+                ? assignment.operator()
+                : code instanceof Expression.Operation operation ? operation.operator() : "";
         if (Trees.changedBy(code).isPresent()) {
-            boolean replaces = code instanceof Expression.Assignment assignment
-                    && assignment.operator().equals("=");
-            return assign(frame, code, parts.get(0), state.giving(replaces ? parts.get(1) : value));
+            Tracked old = parts.get(0);
+            Tracked value = operator.equals("=")
+                    ? parts.get(1)
+                    : operator.equals("+=")
+                            ? RowCalls.plus(old, parts.get(1))
+                            : operator.contains("++")
+                                    ? RowCalls.plus(old, Tracked.of(Constant.of(1)))
+                                    : Tracked.from(parts);
+            Tracked result = operator.equals("x++") ? value.holding(old.object()) : value;
+            return assign(frame, code, old, state.giving(value)).stream()
+                    .map(each -> each.giving(result))
+                    .toList();
         } else if (code instanceof Expression.Operation operation) {
+            return run.tests
+                    .operation(frame, operation, parts, state)
+                    .orElseGet(() -> List.of(computed(frame, code, parts, run.tests.usedOtherwise(parts, state))));
+        }
+        return List.of(computed(frame, code, parts, state));
+    }
+
+    private State.Result computed(Frame frame, Expression code, List<Tracked> parts, State state) {
+        Tracked value = code instanceof Expression.Concatenation && parts.size() == 2
+                ? RowCalls.plus(parts.get(0), parts.get(1))
+                : Tracked.from(parts);
+        if (code instanceof Expression.Operation operation) {
             State bound = operation.operator().equals("instanceof")
                     ? bind(frame, operation.operands().get(1), state.giving(parts.get(0)))
                     : state;
@@ -155,13 +181,13 @@ record ExpressionInterpreter(Interpreter run) {
         return run.typed(frame, code.span(), frame.body().type(code), result);
     }
 
-    private State.Result assign(Frame frame, Expression change, Tracked old, State.Result result) {
+    private List<State> assign(Frame frame, Expression change, Tracked old, State.Result result) {
         Expression target = Trees.changedBy(change).orElseThrow();
         Tracked value = result.value();
         Optional<LocalVariable> local =
                 frame.syntax().variable(target).filter(each -> !(each.declaration() instanceof Field));
         if (local.isPresent()) {
-            return run.assign(frame, local.get(), change.span(), result).giving(value);
+            return List.of(run.assign(frame, local.get(), change.span(), result));
         }
         // Whoever reads the field may execute the statement.
         value.handle().prepared().forEach(site -> run.goal.fail(site, Gap.UNFOLLOWED));
@@ -171,7 +197,14 @@ record ExpressionInterpreter(Interpreter run) {
             owner = (Expression) Trees.children(owner).get(0);
         }
         State state = run.database.changeEntity(frame, change, old, List.of(old, value), result.state());
-        return absorb(frame, owner, List.of(value), state).giving(value);
+        // A row knows its own values, and a field of that name in another object does not get them.
+        State after = old.object() instanceof RowValue.Column && run.goal.needsStores()
+                ? state
+                : absorb(frame, owner, List.of(value), state);
+        return frame.body()
+                .field(target)
+                .map(field -> run.changes.store(frame, change, field, old, value, after))
+                .orElse(List.of(after));
     }
 
     /** Notes that some values may have been stored in the object of a variable. */
@@ -189,7 +222,8 @@ record ExpressionInterpreter(Interpreter run) {
                                             old.claims(), Tracked.from(stored).claims()))
                                     .tainted(Tracked.from(stored).taints())
                                     .asExact(exact)
-                                    .is(Constant.UNKNOWN));
+                                    .is(Constant.UNKNOWN)
+                                    .holding(old.object() instanceof RowValue.AllOf ? null : old.object()));
                 })
                 .orElse(state);
     }
@@ -267,7 +301,10 @@ record ExpressionInterpreter(Interpreter run) {
                         || type.isContainer()
                         || Containers.isValue(type.name())
                         || run.model.isEntity(type.name());
-        Tracked owner = isOfSelf ? self : Tracked.INPUT;
+        if (field.filter(each -> !each.isStatic()).isPresent() && self.object() instanceof RowValue) {
+            return List.of(part(frame, name, state.giving(self)));
+        }
+        Tracked owner = isOfSelf ? self : Tracked.INPUT.holding(self.thrown().orElse(null));
         boolean isSetting = !holdsClaim && owner.claims().isEmpty();
         State.Result result =
                 part(frame, name, state.giving(isSetting ? owner.named(Optional.of(Identity.SETTINGS)) : owner));
@@ -290,7 +327,11 @@ record ExpressionInterpreter(Interpreter run) {
                 .named(run.identities.part(frame, access, whole))
                 .asEpoch(whole.exact() && run.model.types.readsEpoch(frame.body(), access))
                 .with(whole.handle().onlyContext());
-        return run.typed(frame, access.span(), frame.body().type(access), owner.with(value));
+        return run.typed(
+                frame,
+                access.span(),
+                frame.body().type(access),
+                run.rows.read(frame, access, whole, owner.with(value)));
     }
 
     private List<State.Result> created(Frame frame, Expression.New created, State state) {

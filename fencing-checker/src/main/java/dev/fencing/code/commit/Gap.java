@@ -21,7 +21,8 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
 
     static final Gap NO_CHECK = new Gap(
             "no claim check is known to run in its transaction",
-            CHECK + " Throw if that finds no row. Comparing the epoch in Java, or @Version, is not proved.");
+            CHECK
+                    + " Throw if that finds no row. Or lock the row by its key, and compare the epoch in Java. @Version without a lock is not proved.");
 
     static final Gap NO_TRANSACTION = new Gap(
             "it is not known to run in a transaction, so it may commit without the claim check",
@@ -67,6 +68,16 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
         this(problem, fix, Optional.empty());
     }
 
+    /** Whether the job is not locked at all, so that the steps after the lock are still open. */
+    public boolean asksForLock() {
+        return fix.equals(RowGaps.LOCK);
+    }
+
+    /** Whether all is known about a change, and only the epoch that it stores is wrong. */
+    public boolean lowersEpoch() {
+        return fix.equals(RowGaps.RAISE);
+    }
+
     static Gap bypassedProxy(Member method) {
         return new Gap(
                 "the call of " + name(method) + " may not pass a proxy, so its @Transactional begins no transaction",
@@ -89,7 +100,7 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
     static Gap unknownBoundary(String boundary) {
         return new Gap(
                 boundary + " is not known to begin a transaction on the application's own DataSource",
-                "Use the default transaction manager, with the propagation REQUIRED or REQUIRES_NEW.");
+                "Use the default transaction manager, with the propagation REQUIRED or REQUIRES_NEW, and without readOnly.");
     }
 
     static Gap flawedCheck(Member method, String why) {

@@ -6,6 +6,7 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.check.StatementRole;
+import dev.fencing.table.ClaimTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +45,7 @@ interface Goal {
     }
 
     /** Returns the state after a check of some claims has found no row. */
-    default State missed(Sent statement, Set<ClaimId> claims, State.Result result) {
+    default State missed(ConnectionId connection, Set<ClaimId> claims, State.Result result) {
         return result.state();
     }
 
@@ -56,16 +57,56 @@ interface Goal {
     /** Notes the ways in which the first method returns. */
     default void returned(List<State.Result> results) {}
 
-    /** Notes that an expression of interest changes an entity. */
-    default void changed(Frame frame, Expression change, List<Tracked> operands, State state) {}
-
     /** Notes a call of code that is not followed. */
     default void handedOver(SourceCalls.Invocation call) {}
 
-    /** Notes that a field is assigned, also by a generated setter. */
-    default void stored(Frame frame, Expression change, KnownField field, Tracked value) {}
+    /** Notes that a field outside a locked row is assigned, also by a generated setter. */
+    default void assigned(KnownField field) {}
 
-    /** Whether all methods below an expression of interest are followed, to see what they store. */
+    /** Notes that the first method runs from its start, which it does again if it has learnt something too late. */
+    default void restart() {}
+
+    /** Whether {@link LockedRow}s are followed. */
+    default boolean followsRows(TransactionModel model, Member first) {
+        return followsDatabase() && model.javaChecks.areReachedFrom(first);
+    }
+
+    /** Whether the rules judge the origin of an epoch that Java compares. */
+    default boolean isJudged(Interpreter run, JavaChecks.Comparison comparison, Tracked epoch) {
+        return run.model.javaChecks.lists(run.active(), comparison);
+    }
+
+    /** Whether the table's protocol has a claim check that passes whenever the tests of a row do. */
+    default boolean isJudged(Interpreter run, RowSource source, LockedRow row) {
+        return run.model.javaChecks.lists(run.active(), source, row);
+    }
+
+    /** Notes that Java compares a claim's epoch with that of its locked row. */
+    default void compared(Frame frame, Expression test, ClaimTable table, Tracked epoch, State state) {}
+
+    /** Notes the key by which a row is locked. */
+    default void locked(List<Tracked> key) {}
+
+    /** Notes that a site changes a locked row. */
+    default void met(Site site) {}
+
+    /** Notes that some sites assign an attribute of a locked row. */
+    default void stored(Set<Site> sites, String attribute) {}
+
+    /** Whether a site changes its entity only by assigning fields. */
+    default boolean onlyAssigns(Site site) {
+        return false;
+    }
+
+    /** Notes that the changes of a row may commit. */
+    default void written(RowSource source, LockedRow row) {}
+
+    /** Notes what is wrong with the result of a claim method that has claimed a locked row. */
+    default void failClaim(Gap fault) {}
+
+    /**
+     * Whether the sites are changes of locked entities. All methods below them are followed, to see what they store.
+     */
     default boolean needsStores() {
         return false;
     }

@@ -1,21 +1,25 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.Start;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.table.RowLock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,18 +29,23 @@ import java.util.stream.Stream;
 public final class HeldRows {
 
     /**
-     * A proved change of the held row's entity.
+     * The attributes that one expression may change. A call that only saves or deletes has none.
      *
-     * @param values what it may store in each field, by the field's qualified name: a SQL literal, or nothing if
-     *     unknown
+     * @param assigned those whose values are immutable
+     * @param inPlace those that can also change without an assignment
+     * @param byCallbacks those that a lifecycle callback changes with any other
      */
-    public record Change(RowLock lock, Map<String, Set<Optional<String>>> values) {}
+    public record Change(Set<String> assigned, Set<String> inPlace, Set<String> byCallbacks) {}
+
+    /** The proofs or statements that together cover every way to some code, or else the step that is missing. */
+    public record Outcome<T>(List<T> found, Optional<Gap> gap) {}
 
     private record Assumption(Member method, Set<ClaimKeys.Pairing> pairings) {}
 
     private final TransactionModel model;
     private final Map<Assumption, Boolean> passed = new HashMap<>();
-    private final Map<List<Object>, List<HeldRowProof>> proofs = new HashMap<>();
+    private final Map<List<Object>, RowLock> statements = new HashMap<>();
+    private final Map<Member, Map<Span, Outcome<RowStatement>>> entities = new HashMap<>();
 
     public HeldRows(TransactionModel model) {
         this.model = model;
@@ -44,75 +53,138 @@ public final class HeldRows {
 
     /** Answers for a statement that some calls of a method execute, or that a library runs for the method. */
     RowLock ofStatement(Member member, Set<Span> calls) {
-        return lockOf(prove(HeldRowProof.Question.BY_KEY, member, calls));
+        return prove(member, calls, true);
     }
 
     /** Whether such a statement, on any table, commits only together with a successful claim check. */
     boolean commitsWithCheck(Member member, Set<Span> calls) {
-        return !prove(HeldRowProof.Question.COMMITS_WITH_CHECK, member, calls).isEmpty();
+        return prove(member, calls, false) != RowLock.NONE;
     }
 
-    /** Answers for an expression that changes, saves or deletes an entity. */
-    public Optional<Change> ofEntity(Member member, Span change) {
-        List<HeldRowProof> all = prove(HeldRowProof.Question.OF_ENTITY, member, Set.of(change));
-        Map<String, Set<Optional<String>>> values = new HashMap<>();
-        all.forEach(proof -> proof.stores.forEach((field, stored) ->
-                values.computeIfAbsent(field, key -> new LinkedHashSet<>()).addAll(stored)));
-        return all.isEmpty() ? Optional.empty() : Optional.of(new Change(lockOf(all), values));
-    }
-
-    private static RowLock lockOf(List<HeldRowProof> all) {
-        if (all.isEmpty()) {
-            return RowLock.NONE;
-        }
-        return all.stream().allMatch(each -> each.needsHeldJob) ? RowLock.OF_HELD_JOB : RowLock.BY_EPOCH;
-    }
-
-    /** Returns proofs that together cover every way to the code, or none. */
-    private List<HeldRowProof> prove(HeldRowProof.Question question, Member member, Set<Span> code) {
-        List<Object> key = List.of(question, member, code);
-        // A question that comes up again while it is being answered proves nothing.
-        if (proofs.putIfAbsent(key, List.of()) == null) {
-            proofs.put(key, climb(question, member, code));
-        }
-        return proofs.getOrDefault(key, List.of());
-    }
-
-    private List<HeldRowProof> climb(HeldRowProof.Question question, Member member, Set<Span> code) {
-        Links links = model.links();
-        Set<Member> chain = links.above(Stream.of(member));
-        Set<Member> asked = new LinkedHashSet<>(List.of(member));
-        if (question == HeldRowProof.Question.OF_ENTITY) {
-            // A persistence context that is older than the claim can have the entity with its previous epoch.
-            for (Member each :
-                    chain.stream().filter(model.claimMethods()::areReachedFrom).toList()) {
-                if (keepsContextOfRequest(each, member)) {
-                    return List.of();
-                } else if (model.mayBegin(each)) {
-                    asked.add(each);
-                }
+    /**
+     * Answers for each expression of a method that changes, saves or deletes a job's entity. {@code changes} lists
+     * those of any method.
+     */
+    public Map<Span, Outcome<RowStatement>> ofEntities(Member member, Function<Member, Map<Span, Change>> changes) {
+        if (!entities.containsKey(member)) {
+            Set<Member> chain = model.links().above(Stream.of(member));
+            Map<Member, EntityProof> runs = new HashMap<>();
+            Map<Span, Outcome<RowStatement>> all = new LinkedHashMap<>();
+            Function<Member, EntityProof> run = root ->
+                    runs.computeIfAbsent(root, key -> run(new EntityProof(model, member, chain, changes), root));
+            for (Span site : changes.apply(member).keySet()) {
+                Outcome<EntityProof> proofs = climb(
+                        member,
+                        Set.of(site),
+                        root -> Optional.of(root)
+                                .filter(each -> model.has(each, Effect.LOCKS_JOBS) || model.has(each, Effect.CHECKS))
+                                .map(run));
+                // A caller's transaction goes on after the proved method has returned.
+                Optional<Gap> gap = proofs.gap()
+                        .or(() -> chain.stream()
+                                .filter(each -> each.hasBody()
+                                        && !each.isCompiled()
+                                        && model.mayBegin(each)
+                                        && model.has(each, Effect.BYPASSES_ENTITIES))
+                                .flatMap(each -> run.apply(each).gapAt(site).stream())
+                                .filter(RowGaps::isInterference)
+                                .findFirst());
+                all.put(
+                        site,
+                        new Outcome<>(
+                                proofs.found().stream()
+                                        .flatMap(each -> each.statementsAt(site))
+                                        .distinct()
+                                        .toList(),
+                                gap.map(each -> each.equals(Gap.NO_CHECK)
+                                        ? RowGaps.unlocked(model.jobLoads.firstIn(member))
+                                        : each)));
             }
+            entities.put(member, all);
         }
-        List<HeldRowProof> all = new ArrayList<>();
-        Worklist<Member> pending = Worklist.of(asked);
+        return Objects.requireNonNull(entities.get(member));
+    }
+
+    private RowLock prove(Member member, Set<Span> calls, boolean needsRow) {
+        List<Object> key = List.of(member, calls, needsRow);
+        // A question that comes up again while it is being answered proves nothing.
+        if (statements.putIfAbsent(key, RowLock.NONE) == null) {
+            Set<Member> chain = model.links().above(Stream.of(member));
+            Set<Span> sites = calls.isEmpty() ? Set.of(member.method().span()) : calls;
+            climb(
+                            member,
+                            sites,
+                            root -> Optional.of(root)
+                                    .filter(each -> model.has(each, Effect.CHECKS))
+                                    .map(each -> run(new StatementProof(model, member, chain, sites, needsRow), root)))
+                    .found()
+                    .stream()
+                    .map(StatementProof::lock)
+                    .min(Comparator.naturalOrder())
+                    .ifPresent(lock -> statements.put(key, lock));
+        }
+        return statements.getOrDefault(key, RowLock.NONE);
+    }
+
+    private <T extends RowProof> T run(T proof, Member root) {
+        Interpreter.run(model, proof, root, model.passage(root));
+        return proof;
+    }
+
+    /**
+     * The gap is that of the nearest method that begins a transaction, because the methods below it lack one anyway.
+     */
+    private <T extends RowProof> Outcome<T> climb(Member member, Set<Span> sites, Function<Member, Optional<T>> run) {
+        Links links = model.links();
+        List<T> all = new ArrayList<>();
+        Map<Boolean, Gap> gaps = new HashMap<>();
+        Worklist<Member> pending = Worklist.of(List.of(member));
         for (Member next : pending) {
-            HeldRowProof proof = new HeldRowProof(model, question, member, code, chain);
-            if (!next.isCompiled()
-                    && next.hasBody()
-                    && model.has(next, Effect.CHECKS)
-                    && Interpreter.run(model, proof, next, model.passage(next))
-                    && proof.holds()
-                    && arePassed(next, proof.pairings)) {
-                all.add(proof);
-            } else if (links.to(next).isEmpty()
+            Optional<T> proof = next.isCompiled() || !next.hasBody() || (!next.equals(member) && onlyForwards(next))
+                    ? Optional.empty()
+                    : run.apply(next);
+            Optional<Gap> gap = proof.flatMap(each -> sites.stream()
+                    .flatMap(site -> each.gapAt(site).stream())
+                    .findFirst()
+                    .or(() -> Optional.of(Gap.otherKey(next)).filter(any -> !arePassed(next, each.pairings))));
+            if (proof.isPresent() && gap.isEmpty()) {
+                all.add(proof.get());
+                continue;
+            }
+            gaps.putIfAbsent(next.hasBody() && model.mayBegin(next), gap.orElse(Gap.NO_CHECK));
+            if (links.to(next).isEmpty()
                     || EntryPoints.of(model.graph).mayHaveUnseenCaller(next)
                     || (next.hasBody() && EntryPoints.of(model.graph).of(next).isPresent())) {
-                return List.of();
-            } else {
-                links.to(next).stream().map(Links.Link::caller).forEach(pending::add);
+                all.clear();
+                break;
             }
+            links.to(next).stream().map(Links.Link::caller).forEach(pending::add);
         }
-        return all;
+        return new Outcome<>(
+                all,
+                Optional.of(gaps.getOrDefault(true, gaps.getOrDefault(false, Gap.NO_CHECK)))
+                        .filter(any -> all.isEmpty()));
+    }
+
+    /** Whether a method shows no more than its callee, to which it only passes its own parameters. */
+    private boolean onlyForwards(Member method) {
+        TypedBody body = model.graph.body(method);
+        List<Expression.Call> calls = body.syntax().calls();
+        return calls.size() == 1
+                && !model.mayBegin(method)
+                && !model.claims(method)
+                && calls.get(0).arguments().stream()
+                        .allMatch(each -> model.graph.parameter(new Mention(method, each)) >= 0)
+                && body.targets(calls.get(0)).stream()
+                        .allMatch(each -> each.hasBody()
+                                && model.passage(each) != Passage.UNKNOWN
+                                && model.links().to(each).size() == 1
+                                && model.callee(each)
+                                        .epochs()
+                                        .equals(model.callee(method).epochs())
+                                && model.callee(each)
+                                        .parameterTypes()
+                                        .equals(model.callee(method).parameterTypes()));
     }
 
     /** Whether each caller passes the key and the epoch of one claim, as the proof of a method has assumed. */
@@ -141,20 +213,5 @@ public final class HeldRows {
                     calls.run(caller);
                     return calls.keepsPairings() && arePassed(caller, calls.pairings());
                 });
-    }
-
-    /** By default, Boot keeps one persistence context for a whole web request, on its thread. */
-    private boolean keepsContextOfRequest(Member entry, Member member) {
-        if (!EntryPoints.of(model.graph).of(entry).equals(Optional.of(Start.REQUEST))) {
-            return false;
-        }
-        Set<Member> onThread = Worklist.closure(
-                List.of(member),
-                next -> model.advice(next).isAsynchronous() && model.passage(next) == Passage.ALWAYS
-                        ? Stream.empty()
-                        : model.links().to(next).stream()
-                                .filter(link -> !link.places().equals(Set.of(Placement.ELSEWHERE)))
-                                .map(Links.Link::caller));
-        return onThread.contains(entry);
     }
 }

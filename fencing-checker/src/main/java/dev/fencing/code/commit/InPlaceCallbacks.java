@@ -12,6 +12,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -126,9 +127,20 @@ record InPlaceCallbacks(Interpreter run) {
                 : state;
     }
 
-    private boolean runsInPlace(SourceCalls.Invocation call) {
+    boolean runsInPlace(SourceCalls.Invocation call) {
         BodySyntax syntax = call.frame().syntax();
-        if (!PlainCalls.isStream(call.owner())) {
+
+        // Without a class path, the stream of a list, and its first element, may have the type of that list.
+        Optional<String> begun = Trees.chain(call.call()).stream()
+                .filter(step -> step.span().end() < call.span().end()
+                        && (step.name().equals("stream") || PlainCalls.endsStream(step.name())))
+                .max(Comparator.comparingInt(step -> step.span().end()))
+                .map(Expression.Call::name)
+                .filter(any ->
+                        call.owner().equals("java.util.List") && call.receiver().object() instanceof RowValue);
+        if (begun.filter(each -> each.startsWith("find")).isPresent()) {
+            return true;
+        } else if (!PlainCalls.isStream(call.owner()) && !begun.equals(Optional.of("stream"))) {
             // The further argument of forEach, in a concurrent map, is its threshold for other threads.
             return !CallbackUse.of(call.owner(), call.name()).maySwallow()
                     && !(call.name().equals("forEach") && call.arguments().size() > 1)

@@ -55,6 +55,13 @@ final class Interpreter {
     final ClaimKeys keys = new ClaimKeys(this);
     final OwnClaims ownClaims = new OwnClaims(this);
     final Boundaries boundaries = new Boundaries(this);
+    final Rows rows = new Rows(this);
+    final RowQueries queries = new RowQueries(this);
+    final RowTests tests = new RowTests(this);
+    final EpochComparisons comparisons = new EpochComparisons(this);
+    final RowChanges changes = new RowChanges(this);
+    final LoadedJobs loaded = new LoadedJobs(this);
+    final boolean followsRows;
 
     private final Map<List<Object>, Integer> places = new HashMap<>();
     private final List<Member> active = new ArrayList<>();
@@ -63,22 +70,28 @@ final class Interpreter {
         this.model = model;
         this.goal = goal;
         this.first = first;
+        this.followsRows = goal.followsRows(model, first);
     }
 
     /** Runs a method with unknown arguments, and returns whether that finished within its budget. */
     static boolean run(TransactionModel model, Goal goal, Member member, Passage proxied) {
         boolean isComplete = new Budget().attempt(() -> {
             Interpreter interpreter = new Interpreter(model, goal, member);
-            int batches;
+            int known;
             do {
-                batches = interpreter.keys.knownBatches();
+                known = interpreter.learnt();
+                goal.restart();
                 interpreter.run(proxied);
-            } while (interpreter.keys.knownBatches() > batches);
+            } while (interpreter.learnt() > known);
         });
         if (!isComplete) {
             goal.giveUp(member.method().span(), Gap.TOO_LONG);
         }
         return isComplete;
+    }
+
+    private int learnt() {
+        return keys.knownBatches() + comparisons.knownTests();
     }
 
     private void run(Passage proxied) {
@@ -207,9 +220,10 @@ final class Interpreter {
         frame.exits()
                 .all()
                 .forEach(exit -> caller.exits().add(exit.in(exit.state().leave(call.id()))));
-        return results.stream()
-                .map(each -> each.state().leave(call.id()).giving(each.value()))
-                .toList();
+        return new ClaimedRows(this)
+                .returned(member, results).stream()
+                        .map(each -> each.state().leave(call.id()).giving(each.value()))
+                        .toList();
     }
 
     /** Runs a closure on the thread and in the transaction of the code that calls it. */
@@ -290,6 +304,7 @@ final class Interpreter {
                 state.marks(),
                 state.position());
         List<State> ends = new ArrayList<>();
+        int loads = loaded.count();
         code.apply(inner, start).forEach(each -> ends.add(each.state()));
         Predicate<State> isDisturbed = end ->
                 end.on(ConnectionId.CALLER).filter(probe -> !probe.failed()).isEmpty();
@@ -299,7 +314,7 @@ final class Interpreter {
         inner.exits().all().forEach(exit -> ends.add(exit.state()));
         ends.forEach(each -> mayCommit(each, Gap.CALLBACK));
         // The containers that it has filled now depend on its claims.
-        State after = state;
+        State after = loaded.count() > loads ? loaded.add(frame, at, Mark.Loaded.How.POSSIBLY, state) : state;
         for (State end : ends) {
             after = after.absorb(end);
         }
@@ -317,6 +332,7 @@ final class Interpreter {
         state.transactions()
                 .values()
                 .forEach(each -> each.unchecked().forEach(write -> goal.fail(write.site(), fault)));
+        state.transactions().values().forEach(rows::commit);
         return state.updateAll(Transaction::restarted);
     }
 
@@ -330,6 +346,7 @@ final class Interpreter {
                 .filter(each -> !each.rollbackOnly())
                 .ifPresent(each ->
                         each.unchecked().forEach(write -> goal.fail(write.site(), fault(each, write, fault.get()))));
+        state.on(connection).filter(each -> !each.rollbackOnly()).ifPresent(rows::commit);
         return state.on(connection).filter(Transaction::rollbackOnly).isPresent()
                 ? state.rolledBack(connection)
                 : state.with(connection, Optional.empty());

@@ -131,4 +131,11 @@ final class KeyFields {
                 .filter(field -> !field.isStatic())
                 .toList();
     }
+
+    /** Whether a method may be the setter of one of some fields. */
+    static boolean mayAssign(Member method, Set<Identity.Step> fields) {
+        return fields.stream().anyMatch(each -> each.owner().equals(method.className()))
+                && Trees.find(method.method(), Expression.class)
+                        .anyMatch(each -> Trees.changedBy(each).isPresent());
+    }
 }

@@ -1,5 +1,7 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
@@ -40,6 +42,51 @@ final class KnownValues {
         return field.filter(each -> each.field().isFinal())
                 .map(KnownValues::ofFinal)
                 .orElse(Constant.UNKNOWN);
+    }
+
+    /** Returns the value of a literal or of a constant's name. */
+    static Constant of(TypedBody body, Expression code) {
+        if (code instanceof Expression.Value literal) {
+            return of(literal);
+        }
+        return code instanceof Expression.Text text
+                ? Constant.ofText(text.text().text())
+                : of(
+                        code,
+                        Trees.nameOf(code).isEmpty()
+                                        || body.syntax().variable(code).isPresent()
+                                ? Optional.empty()
+                                : body.types().field(code));
+    }
+
+    /** Returns the constants in {@code Set.of(A, B)}, or in a final field with that value. */
+    static Optional<RowValue.AllOf> listed(CallGraph graph, TypedBody body, Expression code) {
+        if (code instanceof Expression.Call call) {
+            return listed(body, call);
+        }
+        return Optional.of(code)
+                .filter(name -> !Trees.nameOf(name).isEmpty()
+                        && body.syntax().variable(name).isEmpty())
+                .flatMap(body.types()::field)
+                .filter(each -> each.field().isFinal())
+                .flatMap(field -> field.field().initializer().orElse(null) instanceof Expression.Call call
+                                && call.name().equals("of")
+                        ? graph.members(field.in().file()).stream()
+                                .filter(each -> each.method().span().contains(call.span()))
+                                .findFirst()
+                                .flatMap(each -> listed(graph.body(each), call))
+                        : Optional.empty());
+    }
+
+    private static Optional<RowValue.AllOf> listed(TypedBody body, Expression.Call call) {
+        if (!call.name().equals("of")
+                || !body.owner(call).matches("java\\.util\\.(List|Set|EnumSet)")
+                || call.arguments().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(call.arguments().stream().map(each -> of(body, each)).toList())
+                .filter(all -> all.stream().allMatch(Constant::isKnown))
+                .map(RowValue.AllOf::new);
     }
 
     private static Constant ofFinal(KnownField known) {

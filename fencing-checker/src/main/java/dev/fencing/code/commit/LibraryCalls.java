@@ -20,6 +20,7 @@ record LibraryCalls(Interpreter run) {
                         ? Optional.of(run.database.direct(call, state))
                         : Optional.empty())
                 .or(() -> assertion(call, state))
+                .or(() -> new RowCalls(run).call(call, state))
                 .or(() -> new InPlaceCallbacks(run).call(call, state))
                 .or(() -> known(call, state))
                 .orElseGet(() -> unknown(call, state));
@@ -28,7 +29,8 @@ record LibraryCalls(Interpreter run) {
     private Optional<List<State.Result>> known(SourceCalls.Invocation call, State entry) {
         return KnownValues.call(call.owner(), call.name(), call.receiver(), call.arguments())
                 .map(value -> {
-                    State state = run.escape(call.frame(), call.arguments(), entry);
+                    State state =
+                            run.tests.usedOtherwise(call.operands(), run.escape(call.frame(), call.arguments(), entry));
                     run.failures.ofLibrary(call, state, state);
                     return List.of(state.giving(value));
                 });
@@ -39,6 +41,10 @@ record LibraryCalls(Interpreter run) {
         Frame frame = call.frame();
         State state = run.handles.handOver(call, run.escape(frame, call.arguments(), entry));
         state = run.database.changeEntity(frame, call.call(), call.receiver(), call.operands(), state);
+        state = run.loaded.flushedOrCleared(call, state);
+        if (run.followsRows && run.model.jobLoads.mayLoad(frame.body(), call.call())) {
+            state = run.loaded.add(frame, call.span(), Mark.Loaded.How.POSSIBLY, state);
+        }
         if (!frame.body().types().callees().logs(call.call())
                 && frame.body().field(call.call()).isEmpty()) {
             run.failures.ofLibrary(call, state, state);
@@ -56,7 +62,8 @@ record LibraryCalls(Interpreter run) {
                         && frame.body().types().isStatic(call.call())
                         && !frame.syntax().isReference(call.call()));
         StaticType type = frame.body().type(creates ? call.call().receiver().orElseThrow() : call.call());
-        return run.identities.ofCall(call, type, isStatic, derived(call, type, isStatic, state));
+        State.Result result = run.identities.ofCall(call, type, isStatic, derived(call, type, isStatic, state));
+        return creates ? result.with(new ClaimedRows(run).constructed(call, type.name(), result.value())) : result;
     }
 
     private State.Result derived(SourceCalls.Invocation call, StaticType type, boolean isStatic, State state) {

@@ -268,4 +268,9 @@ public final class LockProofs implements Locks {
             isBroken = true;
         }
     }
+
+    @Override
+    public boolean comparesEpoch(Member method, int position) {
+        return model.javaChecks.compares(method, position);
+    }
 }

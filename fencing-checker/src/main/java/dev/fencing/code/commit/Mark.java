@@ -9,8 +9,23 @@ sealed interface Mark {
     /** The first statement of a {@linkplain LockProofs lock proof} has run. */
     record Locked(ConnectionId connection) implements Mark {}
 
-    /** The persistence context may have loaded a job's row before its claim. */
-    record MayHoldOldEntity(ConnectionId connection) implements OfTransaction {}
+    /** The persistence context may have a job's entity. */
+    record Loaded(ConnectionId connection, How how) implements OfTransaction {
+        enum How {
+            /** A query for the job, or its claim, has loaded it. */
+            ITSELF,
+            /** Other code may have, as through an association. */
+            POSSIBLY,
+            /** It is up to date for as long as its lock lasts. */
+            LOCKED
+        }
+    }
+
+    /** A job's entity has changes that JPA has not sent. */
+    record Unflushed(ConnectionId connection) implements OfTransaction {}
+
+    /** A locked row has been claimed. The epoch is its raised column, or the identity of its ticket. */
+    record Claimed(int row, Object epoch) implements Mark {}
 
     /** A claim method has returned, and the transaction of its statement goes on. */
     record Uncommitted(ConnectionId connection) implements OfTransaction {}

@@ -59,12 +59,12 @@ final class MissedChecks implements Goal {
     }
 
     @Override
-    public State missed(Sent statement, Set<ClaimId> claims, State.Result result) {
+    public State missed(ConnectionId connection, Set<ClaimId> claims, State.Result result) {
         // A row that is held already is missed for another reason. If the result is unknown, so is the branch that
         // follows.
         if (!result.value().constant().isKnown()
                 || result.state()
-                        .on(statement.connection())
+                        .on(connection)
                         .filter(each -> each.held().containsAll(claims))
                         .isPresent()) {
             return result.state();
@@ -73,12 +73,10 @@ final class MissedChecks implements Goal {
         for (ClaimId claim : claims) {
             state = state.marked(new Mark.Missed(claim));
         }
-        for (Transaction.Pending earlier : state.on(statement.connection()).stream()
-                .flatMap(Transaction::unchecked)
-                .toList()) {
+        for (Transaction.Pending earlier :
+                state.on(connection).stream().flatMap(Transaction::unchecked).toList()) {
             if (!Collections.disjoint(earlier.unchecked(), claims)) {
-                state = state.update(
-                        statement.connection(), each -> each.write(as(BESIDE_MISS, earlier.site()), claims));
+                state = state.update(connection, each -> each.write(as(BESIDE_MISS, earlier.site()), claims));
             }
         }
         return state;

@@ -21,7 +21,7 @@ public record Position(Member member, Span span) {
         return member.in().file().path();
     }
 
-    String describe() {
+    public String describe() {
         String name = path().substring(path().replace('\\', '/').lastIndexOf('/') + 1);
         return line().map(line -> name + ":" + line).orElseGet(() -> Gap.name(member));
     }

@@ -1,6 +1,7 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.ClaimTable;
 import java.util.ArrayList;
@@ -62,22 +63,35 @@ final class RolledBackClaims implements Goal {
         for (ExecutedSql.Sql text : statement.texts()) {
             text.role()
                     .check()
-                    .filter(check -> result.state().marks().contains(new Mark.RolledBack())
-                            && repeatsEpochs.test(check.table())
-                            && statement
+                    .ifPresent(check -> compared(
+                            call.frame(),
+                            call.call(),
+                            check.table(),
+                            statement
                                     .values(text, List.of(check.epoch()), result.state())
-                                    .get(0)
-                                    .has(Tracked.Taint.UNCOMMITTED))
-                    .ifPresent(
-                            check -> faults.add(
-                                    new WorkerFaults.Fault(
-                                            Rule.EpochNotFromClaim,
-                                            new Position(run.first, run.root(call.frame(), call.call())),
-                                            new Position(call.frame().member(), call.span()),
-                                            model.sql.tableOf(check.table()),
-                                            "This uses the epoch of a claim that may have been rolled back. The next claim of the job gets the same epoch, so a stale worker would change its successor's row.",
-                                            "Commit the claim in a transaction of its own before the work begins, or take its epoch from a sequence.")));
+                                    .get(0),
+                            result.state()));
         }
         return result;
+    }
+
+    @Override
+    public void compared(Frame frame, Expression test, ClaimTable table, Tracked epoch, State state) {
+        if (state.marks().contains(new Mark.RolledBack())
+                && repeatsEpochs.test(table)
+                && epoch.has(Tracked.Taint.UNCOMMITTED)) {
+            Member first = frame.call().callers().stream()
+                    .map(Position::member)
+                    .findFirst()
+                    .orElse(frame.member());
+            faults.add(
+                    new WorkerFaults.Fault(
+                            Rule.EpochNotFromClaim,
+                            new Position(first, frame.call().root().orElse(test.span())),
+                            new Position(frame.member(), test.span()),
+                            model.sql.tableOf(table),
+                            "This uses the epoch of a claim that may have been rolled back. The next claim of the job gets the same epoch, so a stale worker would change its successor's row.",
+                            "Commit the claim in a transaction of its own before the work begins, or take its epoch from a sequence."));
+        }
     }
 }

@@ -49,6 +49,10 @@ record SourceCalls(Interpreter run) {
             return call.span();
         }
 
+        Position position() {
+            return new Position(frame.member(), span());
+        }
+
         StaticType type() {
             return body().type(call);
         }
@@ -246,6 +250,7 @@ record SourceCalls(Interpreter run) {
         return run.goal.isReachedFrom(target)
                 || run.goal.needs(target, state)
                 || givesClaim
+                || (invocation.operands().stream().anyMatch(run.rows::matters) && !isGetter(invocation, target))
                 || (run.goal.followsDatabase()
                         && ((isInUse && model.has(target, Effect.DATABASE))
                                 || (isInUse && isTested)
@@ -274,7 +279,10 @@ record SourceCalls(Interpreter run) {
         }
         Gap limit = run.limitFor(target).orElse(null);
         if (limit != null) {
-            if (run.goal.isReachedFrom(target)) {
+            if (run.goal.isReachedFrom(target)
+                    || (run.goal.needsStores()
+                            && invocation.operands().stream()
+                                    .anyMatch(each -> each.object() instanceof RowValue.Whole))) {
                 run.goal.giveUp(run.root(frame, call), limit, invocation);
             }
             return opaque(
@@ -284,7 +292,9 @@ record SourceCalls(Interpreter run) {
         Frame.Call callee = new Frame.Call(
                 run.model.graph.body(target),
                 run.place(frame, call.span(), target),
-                invocation.receiver(),
+                call.name().equals(BodySyntax.CONSTRUCTOR)
+                        ? invocation.receiver().holding(null)
+                        : invocation.receiver(),
                 Optional.of(run.root(frame, call)),
                 ClaimId.union(frame.call().sites(), invocation.sites()),
                 Stream.concat(frame.call().callers().stream(), Stream.of(new Position(frame.member(), call.span())))
@@ -310,6 +320,9 @@ record SourceCalls(Interpreter run) {
                 run.escape(frame, invocation.arguments(), entry));
         state = run.handles.handOver(invocation, state);
         boolean queries = run.model.has(target, Effect.DATABASE);
+        if (run.followsRows && run.model.has(target, Effect.LOADS_JOBS)) {
+            state = run.loaded.add(frame, invocation.span(), Mark.Loaded.How.POSSIBLY, state);
+        }
         if (target.isCompiled() && queries) {
             state = run.mayCommit(state, Gap.UNFOLLOWED);
         }
@@ -349,7 +362,8 @@ record SourceCalls(Interpreter run) {
                 .map(each -> {
                     run.keys.claimed(each.value().claims(), invocation.arguments());
                     State state = run.ownClaims.returned(
-                            each.value().claims().iterator().next(), each.state());
+                            each.value().claims().iterator().next(),
+                            run.loaded.add(frame, invocation.span(), Mark.Loaded.How.ITSELF, each.state()));
                     for (Expression key : invocation.call().arguments()) {
                         for (LocalVariable variable :
                                 frame.syntax().variable(key).stream().toList()) {

@@ -144,6 +144,30 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
         return Optional.ofNullable(transactions.get(connection));
     }
 
+    List<Integer> rows() {
+        return transactions.values().stream()
+                .flatMap(each -> each.rows().keySet().stream())
+                .toList();
+    }
+
+    /** Returns a row, unless its lock may have ended. */
+    Optional<LockedRow> row(int row) {
+        return on(connectionOf(row)).map(each -> each.rows().get(row));
+    }
+
+    ConnectionId connectionOf(int row) {
+        return transactions.entrySet().stream()
+                .filter(each -> each.getValue().rows().containsKey(row))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(ConnectionId.UNKNOWN);
+    }
+
+    State withRow(int row, UnaryOperator<LockedRow> change) {
+        return row(row).map(known -> update(connectionOf(row), each -> each.withRow(row, change.apply(known))))
+                .orElse(this);
+    }
+
     /** Sets the transaction of a connection, or ends it. */
     State with(ConnectionId connection, Optional<Transaction> transaction) {
         Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
@@ -157,6 +181,8 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
 
     State rolledBack(ConnectionId connection) {
         return (marks.contains(new Mark.Uncommitted(connection)) ? marked(new Mark.RolledBack()) : this)
+                .unmarked(mark -> mark instanceof Mark.Claimed claimed
+                        && connectionOf(claimed.row()).equals(connection))
                 .with(connection, Optional.empty());
     }
 

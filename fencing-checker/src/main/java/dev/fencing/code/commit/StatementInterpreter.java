@@ -141,6 +141,10 @@ record StatementInterpreter(Interpreter run) {
         };
         if (loop.over().isPresent()) {
             for (State.Result each : values(frame, loop.over(), entry)) {
+                if (each.value().object() instanceof RowValue.Batch) {
+                    ends.addAll(visitBatch(frame, loop, each, labels));
+                    continue;
+                }
                 ends.addAll(
                         each.value().constant().equals(Constant.NO_ROWS)
                                 ? List.of(each.state())
@@ -175,6 +179,17 @@ record StatementInterpreter(Interpreter run) {
         ends.addAll(states(frame.exits().take(Exits.Kind.BREAK, UNLABELLED)));
         frame.exits().all().forEach(outer.exits()::add);
         return State.merge(ends);
+    }
+
+    private List<State> visitBatch(Frame frame, Statement.Loop loop, State.Result rows, List<String> labels) {
+        return states(new RowCalls(run)
+                .forEach(
+                        rows.value(),
+                        rows.state(),
+                        (element, state) -> visit(frame, loop, state.giving(element), labels).stream()
+                                .map(end -> run.withoutLocals(frame, loop.span(), loop.before(), end)
+                                        .giving(Tracked.UNKNOWN))
+                                .toList()));
     }
 
     /** Runs the body of an enhanced {@code for} with one element. */
@@ -216,6 +231,11 @@ record StatementInterpreter(Interpreter run) {
                     .filter(each -> selected.value().constant().isKnown()
                             && each.labels().stream().anyMatch(label -> KnownValues.matches(selected.value(), label)))
                     .findFirst();
+            List<State> unmatched = run.tests.selecting(
+                    frame,
+                    selected,
+                    cases.stream().flatMap(each -> each.labels().stream()).toList(),
+                    false);
             List<State> open = List.of();
             for (Statement.Case each : cases) {
                 State start = selected.state();
@@ -224,7 +244,10 @@ record StatementInterpreter(Interpreter run) {
                 }
                 boolean enters =
                         match.isEmpty() || BodySyntax.position(match.stream().toList(), each) == 0;
-                open = all(frame, each.body(), State.merge(enters ? both(open, List.of(start)) : open));
+                List<State> starts = each.labels().isEmpty()
+                        ? unmatched
+                        : run.tests.selecting(frame, start.giving(selected.value()), each.labels(), true);
+                open = all(frame, each.body(), State.merge(enters ? both(open, starts) : open));
                 if (each.arrow()) {
                     ends.addAll(open);
                     open = List.of();
@@ -234,7 +257,7 @@ record StatementInterpreter(Interpreter run) {
             if (match.isEmpty()
                     && !exhaustive
                     && cases.stream().noneMatch(each -> each.labels().isEmpty())) {
-                ends.add(selected.state());
+                ends.addAll(unmatched);
             }
         }
         List<State.Result> results = new ArrayList<>(frame.exits().take(Exits.Kind.BREAK, UNLABELLED));

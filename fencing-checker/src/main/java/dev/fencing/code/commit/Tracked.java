@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param exact whether it is a claim, an input, or an unchanged part of one, rather than computed or read from a table
  * @param epoch whether it is the epoch of its claim
  * @param handle the database object that it is or comes from
- * @param object its {@link Closure} or its {@link Thrown}
+ * @param object its {@link Closure}, {@link Thrown} or {@link RowValue}
  */
 record Tracked(
         Set<ClaimId> claims,
@@ -23,10 +23,12 @@ record Tracked(
         Handle handle,
         @Nullable Object object,
         Optional<Identity> identity,
-        Set<Taint> taints) {
+        Set<Label> taints) {
 
     /** Passes to all that is computed from a value. */
-    enum Taint {
+    interface Label {}
+
+    enum Taint implements Label {
         /** It was read from a claim table, and may belong to a job that the worker has not claimed. */
         CANDIDATE,
         /** It comes from the latest claim, which was made inside a longer transaction. */
@@ -71,7 +73,7 @@ record Tracked(
     /** Returns a value that is computed from others. */
     static Tracked from(Collection<Tracked> operands) {
         Set<ClaimId> claims = Set.of();
-        Set<Taint> taints = Set.of();
+        Set<Label> taints = Set.of();
         for (Tracked each : operands) {
             claims = ClaimId.union(each.claims, claims);
             taints = ClaimId.union(each.taints, taints);
@@ -111,11 +113,11 @@ record Tracked(
         return new Tracked(claims, exact, epoch, constant, handle, object, other, taints);
     }
 
-    Tracked tainted(Set<Taint> more) {
+    Tracked tainted(Set<Label> more) {
         return new Tracked(claims, exact, epoch, constant, handle, object, identity, ClaimId.union(taints, more));
     }
 
-    Tracked without(Taint taint) {
+    Tracked without(Label taint) {
         return new Tracked(
                 claims, exact, epoch, constant, handle, object, identity, ClaimId.without(taints, Set.of(taint)));
     }
@@ -124,7 +126,7 @@ record Tracked(
         return isCandidate ? tainted(Set.of(Taint.CANDIDATE)) : this;
     }
 
-    boolean has(Taint taint) {
+    boolean has(Label taint) {
         return taints.contains(taint);
     }
 
@@ -156,7 +158,11 @@ record Tracked(
         }
         // Nothing can be done with null, so a variable that starts as null is what it is given later.
         if (constant.equals(Constant.NULL) != other.constant.equals(Constant.NULL)) {
-            return (constant.equals(Constant.NULL) ? other : this)
+            Tracked given = constant.equals(Constant.NULL) ? other : this;
+            return given.holding(
+                            given.object instanceof RowValue.Column || given.object instanceof RowValue.OneOf
+                                    ? null
+                                    : given.object)
                     .with(ClaimId.union(claims, other.claims))
                     .is(Constant.UNKNOWN);
         }
@@ -166,8 +172,27 @@ record Tracked(
                 epoch && other.epoch,
                 constant.join(other.constant),
                 handle.join(other.handle),
-                Objects.equals(object, other.object) ? object : null,
+                joinedObject(other),
                 identity.equals(other.identity) ? identity : Optional.empty(),
                 ClaimId.union(taints, other.taints));
+    }
+
+    private @Nullable Object joinedObject(Tracked other) {
+        if (!choices().isEmpty()
+                && !other.choices().isEmpty()
+                && !constant.join(other.constant).isKnown()) {
+            return new RowValue.OneOf(ClaimId.union(choices(), other.choices()));
+        } else if (constant.equals(Constant.NO_ROWS) != other.constant.equals(Constant.NO_ROWS)
+                && (constant.equals(Constant.NO_ROWS) ? other : this).object instanceof RowValue.Whole row) {
+            return row;
+        }
+        return Objects.equals(object, other.object) ? object : null;
+    }
+
+    private Set<Constant> choices() {
+        if (constant.kind() == Constant.Kind.ENUM || constant.kind() == Constant.Kind.TEXT) {
+            return Set.of(constant);
+        }
+        return object instanceof RowValue.OneOf choice ? choice.constants() : Set.of();
     }
 }

@@ -1,7 +1,10 @@
 package dev.fencing.code.commit;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,8 +14,15 @@ import java.util.stream.Stream;
  * @param manual whether auto-commit is off, so that another transaction follows it
  * @param held the claims whose check has succeeded, and whose rows it still locks
  * @param failed whether a statement has failed in it
+ * @param rows the rows of claim tables that it has locked, by their {@linkplain Rows numbers}
  */
-record Transaction(boolean manual, Set<ClaimId> held, Set<Pending> writes, boolean rollbackOnly, boolean failed) {
+record Transaction(
+        boolean manual,
+        Set<ClaimId> held,
+        Set<Pending> writes,
+        boolean rollbackOnly,
+        boolean failed,
+        Map<Integer, LockedRow> rows) {
 
     /**
      * A write that has not committed.
@@ -29,11 +39,31 @@ record Transaction(boolean manual, Set<ClaimId> held, Set<Pending> writes, boole
     }
 
     static Transaction begin(boolean manual) {
-        return new Transaction(manual, Set.of(), Set.of(), false, false);
+        return new Transaction(manual, Set.of(), Set.of(), false, false, Map.of());
     }
 
     Transaction write(Site site, Set<ClaimId> claims) {
         return with(held, ClaimId.union(writes, Set.of(new Pending(site, claims, false).checked(held))).stream());
+    }
+
+    /** Adds a write that relies on a row's lock, even if it belongs to no claim. */
+    Transaction writeUnderLock(Site site, Set<ClaimId> claims) {
+        return with(held, ClaimId.union(writes, Set.of(new Pending(site, claims, true).checked(held))).stream());
+    }
+
+    Transaction withRow(int row, LockedRow known) {
+        Map<Integer, LockedRow> all = new HashMap<>(rows);
+        all.put(row, known);
+        return new Transaction(manual, held, writes, rollbackOnly, failed, all);
+    }
+
+    private Transaction withRows(BiFunction<Integer, LockedRow, LockedRow> change) {
+        if (rows.isEmpty()) {
+            return this;
+        }
+        Map<Integer, LockedRow> all = new HashMap<>(rows);
+        all.replaceAll(change);
+        return new Transaction(manual, held, writes, rollbackOnly, failed, all);
     }
 
     Transaction check(Set<ClaimId> claims) {
@@ -57,16 +87,16 @@ record Transaction(boolean manual, Set<ClaimId> held, Set<Pending> writes, boole
                                 .filter(each -> !each.unchecked().isEmpty()
                                         || each.site().managed()))
                 .unlocked();
-        return new Transaction(manual, rest.held, rest.writes, rollbackOnly, true);
+        return new Transaction(manual, rest.held, rest.writes, rollbackOnly, true, Map.of());
     }
 
     /** Returns what is left after a rollback to a savepoint, which may undo a check and keep an earlier write. */
     Transaction partlyUndone() {
-        return new Transaction(manual, Set.of(), unlocked().writes, false, true);
+        return new Transaction(manual, Set.of(), unlocked().writes, false, true, Map.of());
     }
 
     Transaction markedForRollback() {
-        return new Transaction(manual, held, writes, true, failed);
+        return new Transaction(manual, held, writes, true, failed, rows);
     }
 
     Transaction forget(Set<ClaimId> claims) {
@@ -75,19 +105,34 @@ record Transaction(boolean manual, Set<ClaimId> held, Set<Pending> writes, boole
 
     Transaction retire(ClaimId claim) {
         return with(
-                ClaimId.without(held, Set.of(claim)),
-                writes.stream()
-                        .map(each ->
-                                new Pending(each.site(), ClaimId.retire(each.unchecked(), claim), each.needsLock())));
+                        ClaimId.without(held, Set.of(claim)),
+                        writes.stream()
+                                .map(each -> new Pending(
+                                        each.site(), ClaimId.retire(each.unchecked(), claim), each.needsLock())))
+                .withRows((row, known) -> known.without(fact -> fact instanceof LockedRow.Awaits awaits
+                        && awaits.claims().contains(claim)));
     }
 
     /** Returns what keeps two paths apart. Which writes they have made does not, or each one would double the paths. */
     List<Object> key() {
-        return List.of(manual, held, rollbackOnly, failed, unchecked().findAny().isPresent());
+        return List.of(
+                manual,
+                held,
+                rollbackOnly,
+                failed,
+                unchecked().findAny().isPresent(),
+                rows.isEmpty()
+                        ? Map.of()
+                        : rows.entrySet().stream()
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey,
+                                        each -> each.getValue().facts())));
     }
 
     Transaction join(Transaction other) {
-        return new Transaction(manual, held, ClaimId.union(writes, other.writes), rollbackOnly, failed);
+        Transaction both =
+                new Transaction(manual, held, ClaimId.union(writes, other.writes), rollbackOnly, failed, rows);
+        return both.withRows((row, known) -> known.join(other.rows.getOrDefault(row, known)));
     }
 
     private Transaction unlocked() {
@@ -99,6 +144,6 @@ record Transaction(boolean manual, Set<ClaimId> held, Set<Pending> writes, boole
     }
 
     private Transaction with(Set<ClaimId> locks, Stream<Pending> pending) {
-        return new Transaction(manual, locks, pending.collect(Collectors.toSet()), rollbackOnly, failed);
+        return new Transaction(manual, locks, pending.collect(Collectors.toSet()), rollbackOnly, failed, rows);
     }
 }

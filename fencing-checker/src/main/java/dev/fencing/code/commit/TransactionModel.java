@@ -41,6 +41,8 @@ public final class TransactionModel {
     final EarlierValues earlierValues = new EarlierValues(this);
     final LongCalls longCalls = new LongCalls();
     final Effects effects = new Effects(this);
+    final JobLoads jobLoads = new JobLoads(this);
+    final JavaChecks javaChecks = new JavaChecks(this);
     private final Map<Member, ProxyAdvice> advice = new HashMap<>();
     private final Map<Member, Boolean> inTransaction = new HashMap<>();
     private final Map<Member, Boolean> beginning = new HashMap<>();
@@ -66,6 +68,10 @@ public final class TransactionModel {
     /** Returns a sentence about the limit that has ended a proof for a member's statements on a claim table. */
     public Optional<String> limitIn(Member member) {
         return Optional.ofNullable(limits.get(member)).map(limit -> "It may be correct, but " + limit.problem() + ".");
+    }
+
+    public JavaChecks javaChecks() {
+        return javaChecks;
     }
 
     void limitedIn(Member member, Gap limit) {

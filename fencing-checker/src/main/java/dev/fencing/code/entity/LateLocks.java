@@ -44,10 +44,10 @@ public record LateLocks(CallGraph graph) {
     }
 
     private StatementRole checked(StatementRole role, Function<Entity, Optional<String>> flaw) {
-        Optional<String> why = role.check().filter(any -> role.readsClaims()).stream()
-                .flatMap(check -> Entities.of(graph.module()).all().stream()
-                        .filter(each -> each.name()
-                                .equalsIgnoreCase(check.table().name().name())))
+        Optional<String> why = role.rowRead().filter(each -> each.flaw().isEmpty()).stream()
+                .flatMap(read -> Entities.of(graph.module()).all().stream()
+                        .filter(each ->
+                                each.name().equalsIgnoreCase(read.table().name().name())))
                 .flatMap(entity -> flaw.apply(entity).stream())
                 .findFirst();
         return why.isPresent() ? role.withoutCheck(why) : role;
@@ -83,6 +83,25 @@ public record LateLocks(CallGraph graph) {
                 .findFirst()
                 .flatMap(step -> because(Trees.methodOf(step.at()), "remove that call"))
                 .or(() -> ofMapping(entity));
+    }
+
+    /** Judges {@code find} with a lock mode, which joins the eager associations. */
+    public Optional<String> ofFind(Entity entity) {
+        boolean joins = Entities.of(graph.module()).below(entity.className()).stream()
+                .flatMap(this::attributes)
+                .anyMatch(each -> {
+                    List<String> settings = each.annotations().stream()
+                            .flatMap(mapping -> Attribute.constants(mapping).stream())
+                            .toList();
+                    return settings.contains("EAGER")
+                            || settings.contains("JOIN")
+                            || (each.isAssociation()
+                                    && !each.isCollection()
+                                    && (each.isInverse()
+                                            || each.annotation("NotFound").isPresent()
+                                            || !settings.contains("LAZY")));
+                });
+        return joins ? because("an eager association", "use a query with @Lock") : ofMapping(entity);
     }
 
     /** Judges the joins that every query of an entity has. */

@@ -75,4 +75,9 @@ public interface Locks {
     default boolean reportsMissedCheck(Member method) {
         return false;
     }
+
+    /** Whether a method compares the epoch of an operand with that of a locked row, in Java. */
+    default boolean comparesEpoch(Member method, int position) {
+        return false;
+    }
 }

@@ -137,9 +137,7 @@ public final class MethodSummaries {
         if (answers && !statements.isEmpty()) {
             ClaimOutput output = statements.stream().allMatch(StatementKinds::returnsOnlyFoundRows)
                     ? ClaimOutput.FOUND_ROWS
-                    : statements.stream()
-                                    .allMatch(each -> StatementKinds.returnsOnlyWrittenRows(each)
-                                            && each.tokens().hasAny("RETURNING", "OUTPUT"))
+                    : statements.stream().allMatch(StatementKinds::returnsWrittenRows)
                             ? ClaimOutput.CHANGED_ROWS
                             : ClaimOutput.COUNT;
             NoRow result = NoRow.ofDeclared(module, callee, output);

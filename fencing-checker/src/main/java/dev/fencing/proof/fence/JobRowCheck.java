@@ -4,23 +4,15 @@ import dev.fencing.proof.Term;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Join;
-import dev.fencing.sql.syntax.LockClause;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TableSource;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
 import dev.fencing.write.Condition;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Recognises a claim check that is a statement of its own. It updates, deletes or locks one row of a claim table, which
@@ -70,70 +62,20 @@ public final class JobRowCheck {
 
     /** Judges a query. {@code isLocked} is set if the library adds a locking clause. */
     public static Result of(Tokens query, Declarations declarations, boolean isLocked) {
-        Optional<Select> select =
-                Query.of(query).plainSelect().filter(each -> each.from().isComplete());
-        for (TableSource source : select.map(each -> each.from().sources()).orElse(List.of())) {
-            Optional<ClaimTable> table =
-                    source.table().flatMap(name -> declarations.claim(new TableName(name.schema(), name.name())));
-            if (table.isPresent() && source.columns().isEmpty() && !source.mayReadOldVersions()) {
-                return of(select.orElseThrow(), source, table.get(), isLocked);
-            }
-        }
-        return new Absent();
+        return JobRowQuery.of(query, declarations)
+                .map(each -> of(each, isLocked))
+                .orElseGet(Absent::new);
     }
 
-    private static Result of(Select select, TableSource source, ClaimTable table, boolean isLocked) {
-        String name = source.exposedName().orElseThrow();
-        boolean counts =
-                select.items().size() == 1 && isCount(select.items().get(0).value());
-        Result result = of(table, name, List.of(select.where()), counts ? Returned.COUNT : returned(select, name));
-        if (!(result instanceof Checked)) {
-            return result;
-        }
-        List<LockClause> locks = select.locks();
-        long others = select.clauses().size()
-                - locks.size()
-                - select.limits().size()
-                - select.clause("ORDER").stream().count();
-        if (others > 0 || (!counts && Aggregates.mayReturnRowWithoutInput(select))) {
-            return new Flawed("may aggregate, and an aggregate returns a row even when the check fails");
-        } else if (locks.stream().anyMatch(lock -> lock.mode() == LockClause.Mode.KEY_SHARE)) {
-            return new Flawed("uses FOR KEY SHARE, which does not block a takeover");
-        }
-        if (isLocked && (counts || !isPlainRoot(select, source))) {
-            return new Flawed(
-                    "does not lock the job's row as it compares it, because Hibernate does so only for the first entity"
-                            + " of a query without DISTINCT, COUNT or an outer join");
-        }
-        boolean locksRow = locks.size() == 1
-                && locks.get(0).complete()
-                && (locks.get(0).of().isEmpty() || locks.get(0).of().contains(name));
-        return locksRow || isLocked || source.hasHint(ClaimCheck.LOCK_HINTS)
-                ? result
-                : new Flawed("does not lock the job's row, so the job can be taken over before the commit");
-    }
-
-    private static boolean isPlainRoot(Select select, TableSource job) {
-        List<TableSource> sources = select.from().sources();
-        return select.modifiers().isEmpty()
-                && sources.get(0).equals(job)
-                && sources.stream()
-                        .map(each -> each.join().type())
-                        .allMatch(type -> type == Join.Type.NONE || type == Join.Type.INNER);
-    }
-
-    private static Returned returned(Select select, String name) {
-        String items =
-                select.items().stream().map(each -> each.value().asWritten()).collect(Collectors.joining(","));
-        boolean isWhole = items.equalsIgnoreCase(name)
-                || items.equalsIgnoreCase(name + ".*")
-                || ((items.equals("*") || items.isEmpty())
-                        && select.from().sources().size() == 1);
-        return isWhole ? Returned.WHOLE_ROW : Returned.OTHER;
-    }
-
-    private static boolean isCount(Tokens item) {
-        return item.size() == 4 && item.is(0, "COUNT") && item.is(1, "(") && item.is(3, ")");
+    private static Result of(JobRowQuery query, boolean isLocked) {
+        Result result = of(
+                query.table(),
+                query.alias(),
+                List.of(query.select().where()),
+                query.counts() ? Returned.COUNT : query.returnsWholeRow() ? Returned.WHOLE_ROW : Returned.OTHER);
+        return result instanceof Checked
+                ? query.flaw(isLocked).<Result>map(Flawed::new).orElse(result)
+                : result;
     }
 
     private static Result of(ClaimTable table, String name, List<Tokens> where, Returned returned) {

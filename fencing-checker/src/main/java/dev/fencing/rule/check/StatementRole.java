@@ -9,6 +9,7 @@ import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.RowKeys;
 import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.proof.fence.JobRowCheck;
+import dev.fencing.proof.fence.JobRowQuery;
 import dev.fencing.proof.fence.JobRowWrite;
 import dev.fencing.rule.parse.Commits;
 import dev.fencing.rule.parse.ParsedSql;
@@ -38,6 +39,8 @@ import java.util.stream.Stream;
  * @param locksClaims whether it may lock rows of a claim table
  * @param checkedTable the {@code Fence.TRANSACTION} table that it writes with a claim check in its own condition
  * @param rowWrite how it writes a claim table
+ * @param rowRead how it reads one
+ * @param changesJobs whether it may change or delete existing rows of one
  */
 public record StatementRole(
         Optional<Check> check,
@@ -47,7 +50,9 @@ public record StatementRole(
         boolean mayCommit,
         boolean locksClaims,
         Optional<TableName> checkedTable,
-        Optional<RowWrite> rowWrite) {
+        Optional<RowWrite> rowWrite,
+        Optional<RowRead> rowRead,
+        boolean changesJobs) {
 
     /** The role of SQL that is not known. */
     public static final StatementRole UNKNOWN = new StatementRole(
@@ -58,7 +63,9 @@ public record StatementRole(
             true,
             false,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            false);
 
     /** A bind parameter, as {@link dev.fencing.rule.Bindings#boundTo} identifies it. */
     public record Bind(String name, int ordinal) {}
@@ -138,7 +145,16 @@ public record StatementRole(
                                         each.sharesEpoch(),
                                         writes.get(0) instanceof Write.Insert,
                                         keyValues(sql, each.table()))
-                                : new RowWrite(each.table(), List.of(), false, false, false, true, false, Set.of())));
+                                : new RowWrite(each.table(), List.of(), false, false, false, true, false, Set.of())),
+                isOne && isQuery && namesClaims
+                        ? JobRowQuery.of(tokens, declarations).map(each -> RowRead.of(each, tokens, isLocked))
+                        : Optional.empty(),
+                writes.stream()
+                        .anyMatch(write -> Target.tableOf(write)
+                                        .flatMap(declarations::claim)
+                                        .isPresent()
+                                && !(write instanceof Write.Insert insert
+                                        && !(insert.onExisting() instanceof Write.OnExisting.Upsert))));
     }
 
     private static ClaimOutput output(ParsedSql sql, JobRowCheck.Result result, Declarations declarations) {
@@ -183,7 +199,11 @@ public record StatementRole(
         return Stream.concat(
                         check.stream()
                                 .flatMap(each -> Stream.concat(each.key().values().stream(), Stream.of(each.epoch()))),
-                        rowWrite.stream().flatMap(each -> each.key().stream()))
+                        Stream.concat(
+                                rowWrite.stream().flatMap(each -> each.key().stream()),
+                                rowRead.stream()
+                                        .flatMap(each ->
+                                                Stream.concat(each.key().stream(), each.parameters().stream()))))
                 .toList();
     }
 
@@ -205,7 +225,9 @@ public record StatementRole(
                         false,
                         each.sharesEpoch(),
                         each.inserts(),
-                        each.keyValues())));
+                        each.keyValues())),
+                rowRead.flatMap(each -> why.map(each::flawed)),
+                changesJobs);
     }
 
     private static Optional<TableName> checkedTable(Write write, Declarations declarations) {
@@ -230,7 +252,7 @@ public record StatementRole(
         return all;
     }
 
-    private static Bind bind(Tokens statement, Token parameter) {
+    static Bind bind(Tokens statement, Token parameter) {
         return new Bind(parameter.value(), RowKeys.ordinal(statement, parameter));
     }
 }

@@ -56,6 +56,15 @@ public final class StatementKinds {
                 && (verb == 0 || sql.writes().stream().allMatch(write -> startsAt(write, code, verb)));
     }
 
+    /** Whether such a statement has a clause that returns rows at all. */
+    public static boolean returnsWrittenRows(ParsedSql sql) {
+        return returnsOnlyWrittenRows(sql) && sql.tokens().hasAny("RETURNING", "OUTPUT");
+    }
+
+    public static boolean isInsert(ParsedSql sql) {
+        return sql.tokens().is(0, "INSERT");
+    }
+
     /**
      * Whether the statement is a query that selects only plain columns or constants, and so has no row if it finds
      * none.

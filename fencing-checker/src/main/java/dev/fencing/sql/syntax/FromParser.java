@@ -75,6 +75,8 @@ final class FromParser {
             at++;
         }
         at += code.isAny(at, ",", "JOIN", "APPLY", "STRAIGHT_JOIN") ? 1 : 0;
+        // JPQL's JOIN FETCH j.customer.
+        at += code.is(at, "FETCH") && code.is(at + 2, ".") ? 1 : 0;
     }
 
     /**

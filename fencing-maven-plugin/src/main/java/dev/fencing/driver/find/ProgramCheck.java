@@ -20,6 +20,7 @@ import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.schema.Schema;
 import dev.fencing.source.JavaSources;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -153,6 +154,15 @@ public final class ProgramCheck {
         Map<String, JavaPlace> methods = statements().findAny().isEmpty() ? Map.of() : sources.mapperMethods();
         Map<LoadedModule, List<CheckResult>> results = new LinkedHashMap<>();
         List<MapperCheck.Result> mappers = new ArrayList<>();
+        FenceChecker ofCode = indirect.inform(checker.knowing(shared));
+        if (!methods.isEmpty() && !declarations.claims().isEmpty()) {
+            sources.followLocks(
+                    declarations,
+                    ofCode,
+                    today,
+                    mapperSql(),
+                    MapperStatement.unreliable(statements().toList()));
+        }
         for (LoadedModule module : program.judged()) {
             FenceChecker afterwards = indirect.inform(checker.knowing(schema(module)));
             MapperCheck.Result own = new MapperCheck(
@@ -161,7 +171,7 @@ public final class ProgramCheck {
             mappers.add(own);
             results.put(module, otherThanJava(module, checker, afterwards, own.found()));
         }
-        FenceChecker ofCode = indirect.inform(checker.knowing(shared));
+
         mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of(), method -> false)
                 .check(List.of(), otherStatements()));
         NamedWrites named = new NamedWrites(sources.size() == 0 ? Map.of() : results, declarations, methods.keySet());
@@ -237,9 +247,7 @@ public final class ProgramCheck {
                 today,
                 withUpdateCount,
                 leftToCallers,
-                statements()
-                        .collect(Collectors.toMap(
-                                MapperStatement::method, MapperStatement::variants, (one, other) -> one)),
+                mapperSql(),
                 MapperStatement.unreliable(statements().toList()),
                 named,
                 progress.counting("source file", sources.size()));
@@ -286,5 +294,10 @@ public final class ProgramCheck {
 
     private static MigrationCheck migrations(LoadedModule module, FenceChecker checker) {
         return new MigrationCheck(module.inputs(), checker, module.config().dialect());
+    }
+
+    private Map<String, List<SqlSource>> mapperSql() {
+        return statements()
+                .collect(Collectors.toMap(MapperStatement::method, MapperStatement::variants, (one, other) -> one));
     }
 }

@@ -1,12 +1,17 @@
 package dev.fencing.code.checks.claims;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.HeldRows;
+import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
@@ -25,6 +30,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
@@ -34,21 +40,19 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Reports the writes that a library generates for a claim table. They select the row by its id, so they also hit a row
- * that another worker holds. Inserting a new entity enqueues a job, and is accepted. So is a write of
- * {@linkplain HeldEntities a held row}.
+ * that another worker holds. Inserting a new entity enqueues a job, and is accepted. A write of a locked row is judged
+ * as {@linkplain JobChanges the statement that it amounts to}.
  */
 public final class ClaimEntityCheck {
+
+    private static final String DIRTY_CHECK = "DIRTY CHECK";
 
     private record Claimed(Entity entity, ClaimTable table) {}
 
@@ -56,7 +60,7 @@ public final class ClaimEntityCheck {
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final Protocols protocols;
-    private final HeldEntities held;
+    private final JobChanges changes;
     private final List<Claimed> claimed;
     private final GeneratedWrites generated;
     private final List<WriteBackCheck> writeBacks;
@@ -68,8 +72,7 @@ public final class ClaimEntityCheck {
             Declarations declarations,
             Set<String> statements,
             Protocols protocols,
-            HeldEntities held) {
-        this.held = held;
+            HeldRows rows) {
         this.protocols = protocols;
         this.declarations = declarations;
         // The analysis follows the entities of whichever tables it is given.
@@ -96,9 +99,14 @@ public final class ClaimEntityCheck {
                         .limit(1)
                         .map(table -> new Claimed(entity, table)))
                 .toList();
+        this.changes = new JobChanges(orm, claimed.stream().map(Claimed::entity).toList(), rows);
         this.writeBacks = claimed.stream()
                 .map(each -> new WriteBackCheck(orm, each.entity(), each.table()))
                 .toList();
+    }
+
+    public JobChanges changes() {
+        return changes;
     }
 
     /** Whether a file must be checked even if it has no SQL. */
@@ -111,22 +119,31 @@ public final class ClaimEntityCheck {
             SourceFile file,
             List<MethodState> bodies,
             Supplier<UnexplainedCalls.Statements> sql,
+            RowStatementCheck rules,
             FileFindings findings) {
         if (declarations.claims().isEmpty()) {
             return;
         }
         Set<Member> changing = new HashSet<>();
+        Set<Member> claiming = new HashSet<>();
         for (Member member : graph.members(file)) {
             writeBacks.forEach(each -> each.check(member, findings));
-            if (!areChangesProved(member, findings)) {
+            if (!areChangesProved(member, rules, findings)) {
                 changing.add(member);
+            }
+            if (claimsEntity(member)) {
+                claiming.add(member);
+                member.method().annotations().forEach(each -> findings.withdraw(Rule.UnfencedClaim, each.span()));
             }
         }
         FileWrites places = new FileWrites(orm, file);
         for (MethodState body : bodies) {
-            // A claim that changes its entity has been reported, and its epoch follows from that.
+            // A claim that changes its entity has its result checked with that change.
             if (body.place().claims()
-                    && body.place().member().filter(changing::contains).isPresent()) {
+                    && body.place()
+                            .member()
+                            .filter(each -> changing.contains(each) || claiming.contains(each))
+                            .isPresent()) {
                 body.passed().forEach(each -> findings.withdraw(Rule.EpochNotFromClaim, each.at()));
             }
             for (SqlUse use : body.uses()) {
@@ -136,7 +153,7 @@ public final class ClaimEntityCheck {
                         .flatMap(any -> places.at(use.at()))
                         .filter(at -> !(at.at() instanceof Expression.Call call
                                 && new InheritedWrites(graph.module()).isLeftToCallers(body, call)))
-                        .ifPresent(at -> check(at, use, changing.contains(at.member()), findings));
+                        .ifPresent(at -> check(at, use, changing.contains(at.member()), rules, findings));
             }
         }
         unexplained.orElseThrow().in(file, sql).forEach(call -> check(call, findings));
@@ -149,41 +166,55 @@ public final class ClaimEntityCheck {
         }
     }
 
+    /** Whether a claim method, or a helper of it, claims a locked entity. */
+    private boolean claimsEntity(Member member) {
+        return !claimed.isEmpty()
+                && ClaimCallers.of(graph.module()).has(member.method().name())
+                && graph.module().methods().callee(member).claims()
+                && Worklist.closure(
+                                graph.module()
+                                        .methods()
+                                        .bodies(graph.module().methods().callee(member)),
+                                next -> Links.of(graph).from(next).stream().map(Links.Link::callee))
+                        .stream()
+                        .flatMap(changes::allIn)
+                        .flatMap(each -> each.found().stream())
+                        .anyMatch(each -> each.role() == RowStatement.Role.CLAIM);
+    }
+
     /** Checks what dirty checking writes for a method. */
-    private boolean areChangesProved(Member member, FileFindings findings) {
+    private boolean areChangesProved(Member member, RowStatementCheck rules, FileFindings findings) {
         boolean areProved = true;
         for (Claimed each : claimed) {
-            Map<Span, List<EntityChanges.Site>> changes = orm.changesIn(member).stream()
-                    .filter(site -> writes(site.origin(), each.entity()))
-                    .collect(Collectors.groupingBy(site -> site.at().span(), LinkedHashMap::new, Collectors.toList()));
-            for (List<EntityChanges.Site> sites : changes.values()) {
-                Mention at = new Mention(member, sites.get(0).at());
-                List<Change> all = Stream.concat(
-                                sites.stream().map(site -> site.origin().change()),
-                                orm.changedByCallbacks(each.entity()))
-                        .toList();
-                // A change that is reached through an association is one of another job.
-                List<String> attributes = all.stream()
-                        .filter(change -> change.depth() != Change.Depth.REACHABLE)
-                        .flatMap(change -> change.attribute().stream())
-                        .map(Attribute::name)
-                        .toList();
-                if (attributes.size() < all.size()
-                        || !held.checkChange(at, each.entity(), each.table(), Set.copyOf(attributes), findings)) {
-                    areProved = false;
-                    report(member, at.at().span(), each.table(), "DIRTY CHECK", findings);
-                }
+            for (Span site : changes.dirtyIn(member, each.entity()).keySet()) {
+                areProved &=
+                        isProved(member, site, changes.at(member, site), each.table(), DIRTY_CHECK, rules, findings);
             }
         }
         return areProved;
     }
 
-    /** An entity that the code has just saved is checked where it is saved. */
-    private boolean writes(Change.Origin origin, Entity entity) {
-        return origin.source() != Change.Source.SAVED
-                && entity.tracked()
-                && orm.changes().affected(origin.change()).contains(entity)
-                && !orm.entities().changed(entity, origin.change().attribute()).isEmpty();
+    private boolean isProved(
+            Member member,
+            Span at,
+            Optional<HeldRows.Outcome<RowStatement>> outcome,
+            ClaimTable table,
+            String kind,
+            RowStatementCheck rules,
+            FileFindings findings) {
+        if (outcome.isEmpty() || outcome.get().gap().isPresent()) {
+            // The finding may be allowed, and no other statement can rely on SQL that is not known.
+            if (outcome.flatMap(HeldRows.Outcome::gap).filter(Gap::lowersEpoch).isEmpty()
+                    || !JobCode.isNonJobWriter(member)) {
+                protocols.addUnread(
+                        Optional.of(table.name().toString()), member.in().file().path());
+            }
+            report(member, at, table, kind, outcome.flatMap(HeldRows.Outcome::gap), findings);
+            return false;
+        }
+        Optional<Gap> error = rules.checkChange(member, at, outcome.get().found(), findings);
+        error.ifPresent(any -> report(member, at, table, kind, error, findings));
+        return error.isEmpty();
     }
 
     private boolean cascadesToJobs(Entity entity) {
@@ -200,27 +231,33 @@ public final class ClaimEntityCheck {
                         .anyMatch(job -> graph.mayBe(each.target(), job.entity().className())));
     }
 
-    private boolean isOfHeldEntity(Mention at, String method, ClaimTable table, FileFindings findings) {
+    private boolean mayBeOfLockedEntity(Mention at, ClaimTable table) {
         // The result of a save is managed too, and its changes are not followed.
         return (!graph.body(at.member()).syntax().isUsed(at.at())
                         || orm.changesIn(at.member()).stream()
                                 .noneMatch(each -> each.origin().source() == Change.Source.SAVED))
                 && claimed.stream()
-                        .filter(each ->
-                                each.table().equals(table) && each.entity().tracked() && !cascadesToJobs(each.entity()))
-                        .limit(1)
-                        .anyMatch(each -> held.checkCall(at, each.entity(), ManagedEntities.deletes(method), findings));
+                        .anyMatch(each -> each.table().equals(table)
+                                && each.entity().tracked()
+                                && !cascadesToJobs(each.entity()));
     }
 
     /** A method that changes the entity and then saves it makes one mistake. */
-    private void check(Mention at, SqlUse use, boolean changes, FileFindings findings) {
+    private void check(Mention at, SqlUse use, boolean isReported, RowStatementCheck rules, FileFindings findings) {
         String method = use.generated().orElseThrow();
-        if (!changes || ManagedEntities.deletes(method)) {
-            generated.changedBy(at, use).forEach(table -> {
-                if (!isOfHeldEntity(at, method, claimTable(table), findings)) {
-                    report(at.member(), use.at(), claimTable(table), method, findings);
-                }
-            });
+        if (!isReported || ManagedEntities.deletes(method)) {
+            generated
+                    .changedBy(at, use)
+                    .forEach(table -> isProved(
+                            at.member(),
+                            use.at(),
+                            mayBeOfLockedEntity(at, claimTable(table))
+                                    ? changes.at(at.member(), at.at().span())
+                                    : Optional.empty(),
+                            claimTable(table),
+                            method,
+                            rules,
+                            findings));
         }
     }
 
@@ -244,7 +281,8 @@ public final class ClaimEntityCheck {
         return declarations.claim(table.name()).orElseThrow();
     }
 
-    private void report(Member member, Span at, ClaimTable table, String kind, FileFindings findings) {
+    private void report(
+            Member member, Span at, ClaimTable table, String kind, Optional<Gap> gap, FileFindings findings) {
         Optional<Entity> mapped = claimed.stream()
                 .filter(each -> each.table().equals(table))
                 .map(Claimed::entity)
@@ -255,11 +293,13 @@ public final class ClaimEntityCheck {
         String value = table.hasTicket() ? "ticket" : "epoch";
         boolean claims = graph.module().methods().callee(member).claims();
         Rule rule = claims ? Rule.UnfencedClaim : Rule.UnfencedAcknowledgement;
-        String subject = kind.equals("DIRTY CHECK") ? "This changes a managed " + entity + ", so dirty checking" : kind;
+        String subject = kind.equals(DIRTY_CHECK) ? "This changes a managed " + entity + ", so dirty checking" : kind;
         String message = subject + " writes the claim table " + table.name()
-                + (claims
-                        ? " without requiring the row to be free."
-                        : " without comparing " + epoch + " with the claim's " + value + ".");
+                + gap.map(each -> ", but " + each.problem() + ".")
+                        .orElse(
+                                claims
+                                        ? " without requiring the row to be free."
+                                        : " without comparing " + epoch + " with the claim's " + value + ".");
         String fix = claims
                 ? "Use an update query that sets " + epoch
                         + (table.hasTicket()
@@ -276,10 +316,13 @@ public final class ClaimEntityCheck {
                 : "Use " + (ManagedEntities.deletes(kind) ? "a delete" : "an update") + " query on " + entity
                         + " whose condition has " + epoch + " = :" + value
                         + ", or excludes claimed rows, and test its count.";
-        if (!claims && mapped.filter(Entity::tracked).isPresent()) {
-            fix += " Or let this transaction first load the entity with a locking query on its key and " + value
-                    + ", and give it no new " + value
-                    + " or holder. Do not catch the failure of a database call after that query, because the lock may then be lost.";
+        if (gap.isPresent()) {
+            String steps = claims
+                    ? " Test that it is free, and " + (table.hasTicket() ? "store a new random UUID in " : "add 1 to ")
+                            + epoch + "."
+                    : " A worker must then compare " + epoch + " with its claim's " + value
+                            + ", and require the held status. A cancel or retry needs @NonJobWriter.";
+            fix = gap.get().fix() + (gap.get().asksForLock() ? steps + " Or u" + fix.substring(1) : "");
         }
         if (!claims && ManagedEntities.insertsOrUpdates(kind)) {
             fix +=
@@ -289,9 +332,6 @@ public final class ClaimEntityCheck {
             // This is the reason why the method seems to claim nothing.
             member.method().annotations().forEach(each -> findings.withdraw(rule, each.span()));
         }
-        // The finding may be allowed, and no other statement can rely on SQL that is not known.
-        protocols.addUnread(
-                Optional.of(table.name().toString()), member.in().file().path());
         WriteSite site = new WriteSite(
                 table.name().toString(),
                 kind,
@@ -300,7 +340,7 @@ public final class ClaimEntityCheck {
                 WriteSite.Status.VIOLATING,
                 rule.id());
         Problem problem = new Problem(rule, at, Optional.of(table.name().toString()), message, Optional.of(fix))
-                .fixedBy(kind.equals("DIRTY CHECK") ? FixKind.HOLD_ROW : FixKind.OTHER);
+                .fixedBy(kind.equals(DIRTY_CHECK) ? FixKind.HOLD_ROW : FixKind.OTHER);
         findings.add(
                 findings.add(findings.allowances(member), problem.in(member.in().file()))
                         .map(Allowance::reason)

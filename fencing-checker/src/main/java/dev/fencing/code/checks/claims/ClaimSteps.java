@@ -2,6 +2,7 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.LockedValues;
@@ -28,7 +29,9 @@ import dev.fencing.rule.check.ClaimStatements;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
@@ -115,9 +118,7 @@ final class ClaimSteps {
     }
 
     private boolean inserts(List<SqlUse> uses) {
-        return uses.stream()
-                .flatMap(declared::texts)
-                .anyMatch(text -> text.tokens().is(0, "INSERT"));
+        return uses.stream().flatMap(declared::texts).anyMatch(StatementKinds::isInsert);
     }
 
     boolean hasTables() {
@@ -344,5 +345,14 @@ final class ClaimSteps {
         return values.filter(value -> value.kind() == BoundValue.Kind.UNIQUE)
                 .map(BoundValue::identity)
                 .collect(Collectors.toSet());
+    }
+
+    <T> Stream<T> in(RowStatement statement, Search<T> search) {
+        return search
+                .in(
+                        new ClaimStatements(statement.namesEntity() ? queries.declarations() : declarations),
+                        parser.parse(SqlText.of(statement.sql())),
+                        WriteContext.NONE)
+                .stream();
     }
 }

@@ -7,6 +7,7 @@ import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.sql.EpochCheck;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.dataflow.EpochResults;
+import dev.fencing.code.locks.Locks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -133,9 +134,10 @@ public final class PresentedEpochs {
         return statements.stream().anyMatch(use -> binds(use, key))
                 || bodies.stream()
                         .filter(each -> !new EpochResults(module).isClaimMethod(each))
-                        .anyMatch(each -> presents(new EpochResults(module)
-                                .evaluate(each, Set.of(key.position()))
-                                .body()));
+                        .anyMatch(each -> Locks.of(module).comparesEpoch(each, key.position())
+                                || presents(new EpochResults(module)
+                                        .evaluate(each, Set.of(key.position()))
+                                        .body()));
     }
 
     /**

@@ -46,6 +46,7 @@ public final class WorkerCallCheck {
     private final DeclaredSql declared;
     private final ClaimSteps steps;
     private final MethodSummaries summaries;
+    private final JobChanges entities;
 
     private record Call(Links.Link link, TableName table, boolean isWatchdog) {}
 
@@ -53,7 +54,12 @@ public final class WorkerCallCheck {
     private @Nullable Set<Member> claiming;
 
     public WorkerCallCheck(
-            DeclaredSql declared, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
+            DeclaredSql declared,
+            Declarations declarations,
+            EntityQueries queries,
+            MethodSummaries summaries,
+            JobChanges entities) {
+        this.entities = entities;
         this.graph = CallGraph.of(declared.module());
         this.declarations = declarations;
         this.declared = declared;
@@ -188,6 +194,12 @@ public final class WorkerCallCheck {
 
     private boolean has(Member member, ClaimSteps.Search<Boolean> search) {
         Callee callee = graph.module().methods().callee(member);
+        if (entities.allIn(member)
+                .flatMap(each -> each.found().stream())
+                .flatMap(each -> steps.in(each, search))
+                .anyMatch(changes -> changes)) {
+            return true;
+        }
         return Budget.separately(() -> Stream.concat(
                                 declared.uses(callee).stream().flatMap(use -> steps.in(use, WriteContext.NONE, search)),
                                 summaries.body(callee).stream()

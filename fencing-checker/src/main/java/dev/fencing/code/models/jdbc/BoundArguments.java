@@ -53,9 +53,9 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                 } else if (rows
                         && argument instanceof Expression.Lambda mapper
                         && mapper.parameters().size() == 2
-                        && EpochTypes.of(body.module()).hasTickets()
+                        && !EpochTypes.of(body.module()).tables().isEmpty()
                         && !body.place().claims()) {
-                    // A row mapper gets the result set, and so cannot replace the ticket that selects the rows.
+                    // A row mapper gets the result set, and so cannot replace the values that select the rows.
                     evaluator.closures().lambda(mapper, Optional.empty());
                 } else if (!binder(argument, use) && !(rows && i == inOrder.from() && isMapper(argument)) && !each) {
                     bindNext(use, argument, batch);

@@ -78,7 +78,7 @@ public record Attribute(
     }
 
     /** Whether the other side of the association stores it. */
-    boolean isInverse() {
+    public boolean isInverse() {
         return annotations.stream().anyMatch(each -> each.value("mappedBy").isPresent());
     }
 

@@ -1,7 +1,6 @@
 package dev.fencing.code.models.orm;
 
 import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
@@ -10,10 +9,7 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Recognises the queries whose rows JPA locks. */
 public final class LockedQueries {
@@ -38,18 +34,15 @@ public final class LockedQueries {
                 && step.arguments().stream().map(Trees::nameOf).anyMatch(EntityLocking::locksRows);
     }
 
-    /** Returns the query of a repository's method such as {@code findByIdAndEpoch}, if it only tests for equality. */
+    /** Returns the query of a repository's method such as {@code findByIdAndEpoch}. */
     public static Optional<String> derived(ProgramIndex module, Member method) {
-        List<String> attributes =
-                StatementApis.derivedEqualities(method.method().name());
-        String condition = IntStream.range(0, attributes.size())
-                .mapToObj(i -> "e." + attributes.get(i) + " = ?" + (i + 1))
-                .collect(Collectors.joining(" AND "));
         return new Repositories(module)
                 .entity(StaticType.of(method.className()))
                 .flatMap(type -> Entities.of(module).of(type.name()))
-                .filter(any -> !attributes.isEmpty()
-                        && attributes.size() == method.method().parameters().size())
-                .map(entity -> "SELECT e FROM " + entity.name() + " e WHERE " + condition);
+                .flatMap(entity -> DerivedConditions.of(
+                                method.method(),
+                                name -> module.fieldSignature(entity.className(), name)
+                                        .isPresent())
+                        .map(condition -> "SELECT e FROM " + entity.name() + " e WHERE " + condition));
     }
 }

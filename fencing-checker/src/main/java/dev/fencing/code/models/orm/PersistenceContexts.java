@@ -19,4 +19,23 @@ public final class PersistenceContexts {
                                 .filter(value -> !Trees.isLiteral(value, "false"))
                                 .isPresent());
     }
+
+    /** Whether it certainly detaches all of them. */
+    public static boolean isEmptiedBy(TypedBody body, Expression.Call call) {
+        return (ManagedEntities.isSession(body.owner(call)) && call.name().equals("clear"))
+                || isSet(body, call, "clearAutomatically");
+    }
+
+    /** Whether a call of a repository or session sends the pending changes first. */
+    public static boolean isFlushedBy(TypedBody body, Expression.Call call) {
+        return call.name().matches("flush|save(All)?AndFlush") || isSet(body, call, "flushAutomatically");
+    }
+
+    private static boolean isSet(TypedBody body, Expression.Call call, String setting) {
+        return body.targets(call).stream()
+                .flatMap(each -> each.method().annotations().stream())
+                .anyMatch(each -> each.value(setting)
+                        .filter(value -> Trees.isLiteral(value, "true"))
+                        .isPresent());
+    }
 }

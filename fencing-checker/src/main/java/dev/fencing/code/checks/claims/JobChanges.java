@@ -1,0 +1,128 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.HeldRows;
+import dev.fencing.code.commit.RowStatement;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.EntityChanges;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lists the expressions that change, save or delete the entity of a job, and finds the statements that they amount to.
+ */
+public final class JobChanges {
+    private final OrmAnalysis orm;
+    private final List<Entities.Entity> jobs;
+    private final HeldRows rows;
+    private final Map<Member, Map<Span, HeldRows.Change>> changes = new HashMap<>();
+
+    JobChanges(OrmAnalysis orm, List<Entities.Entity> jobs, HeldRows rows) {
+        this.orm = orm;
+        this.jobs = jobs;
+        this.rows = rows;
+    }
+
+    /**
+     * Returns what dirty checking writes for a method, by the expression. An entity that the code has just saved is
+     * checked where it is saved.
+     */
+    Map<Span, List<Change>> dirtyIn(Member member, Entities.Entity entity) {
+        return of(member, entity)
+                .filter(site -> site.origin().source() != Change.Source.SAVED)
+                .collect(Collectors.groupingBy(
+                        site -> site.at().span(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(site -> site.origin().change(), Collectors.toList())));
+    }
+
+    private Stream<EntityChanges.Site> of(Member member, Entities.Entity entity) {
+        return orm.changesIn(member).stream()
+                .filter(site -> entity.tracked()
+                        && orm.changes().affected(site.origin().change()).contains(entity)
+                        && !orm.entities()
+                                .changed(entity, site.origin().change().attribute())
+                                .isEmpty());
+    }
+
+    /** Returns nothing for a change of unknown attributes, or of a job that is reached through an association. */
+    Optional<HeldRows.Outcome<RowStatement>> at(Member member, Span site) {
+        return in(member).containsKey(site)
+                ? Optional.ofNullable(rows.ofEntities(member, this::in).get(site))
+                : Optional.empty();
+    }
+
+    Stream<HeldRows.Outcome<RowStatement>> allIn(Member member) {
+        return in(member).keySet().stream().flatMap(site -> at(member, site).stream());
+    }
+
+    private Map<Span, HeldRows.Change> in(Member member) {
+        return jobs.isEmpty() || member.isCompiled() || !member.hasBody()
+                ? Map.of()
+                : changes.computeIfAbsent(member, this::find);
+    }
+
+    private Map<Span, HeldRows.Change> find(Member member) {
+        Map<Span, HeldRows.Change> found = new LinkedHashMap<>();
+        TypedBody body = orm.graph().body(member);
+        for (Entities.Entity job : jobs) {
+            for (Expression.Call call : body.syntax().calls()) {
+                if ((ManagedEntities.insertsOrUpdates(call.name())
+                                || ManagedEntities.updates(call.name())
+                                || ManagedEntities.deletes(call.name()))
+                        && body.targetsWithBody(call).isEmpty()
+                        && !Containers.isContainer(body.owner(call))
+                        && call.arguments().size() < 2
+                        && call.arguments().stream()
+                                .allMatch(each -> orm.graph()
+                                        .mayBe(body.type(each).content().name(), job.className()))) {
+                    found.putIfAbsent(call.span(), new HeldRows.Change(Set.of(), Set.of(), Set.of()));
+                }
+            }
+            dirtyIn(member, job).forEach((site, own) -> {
+                List<Change> callbacks = orm.changedByCallbacks(job).toList();
+                if (Stream.concat(own.stream(), callbacks.stream())
+                        .allMatch(each -> each.depth() != Change.Depth.REACHABLE
+                                && each.attribute().isPresent())) {
+                    found.put(
+                            site,
+                            new HeldRows.Change(
+                                    names(own, this::isImmutable),
+                                    names(own, each -> !isImmutable(each)),
+                                    names(callbacks, any -> true)));
+                }
+            });
+        }
+        return found;
+    }
+
+    private boolean isImmutable(Attribute attribute) {
+        return !attribute.isCollection()
+                && (Containers.isValue(attribute.target())
+                        || attribute.isAssociation()
+                        || attribute.annotation("Enumerated").isPresent());
+    }
+
+    private static Set<String> names(List<Change> changes, Predicate<Attribute> wanted) {
+        return changes.stream()
+                .flatMap(each -> each.attribute().stream())
+                .filter(wanted)
+                .map(Attribute::name)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,86 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.tree.Expression;
+import dev.fencing.table.RowLock;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Makes a claim check of a lock by key and a comparison of the epoch in Java. The tests of the status beside it belong
+ * to that check.
+ */
+final class EpochComparisons {
+    private final Interpreter run;
+    private final Map<Integer, Set<String>> statuses = new HashMap<>();
+
+    EpochComparisons(Interpreter run) {
+        this.run = run;
+    }
+
+    void testsStatus(int row, List<String> literals) {
+        statuses.computeIfAbsent(row, key -> new HashSet<>()).addAll(literals);
+    }
+
+    /** The method must be run again if this grows, because an earlier comparison did not wait for the new test. */
+    int knownTests() {
+        return statuses.values().stream().mapToInt(Set::size).sum();
+    }
+
+    /** Returns the results of comparing a row's epoch with another value, or nothing if that is no claim check. */
+    Optional<List<State.Result>> compare(
+            Frame frame, Expression test, int row, Tracked epoch, boolean isByValue, boolean mayBeNull, State state) {
+        RowSource source = run.rows.source(row);
+        Position at = new Position(frame.member(), test.span());
+        Set<ClaimId> claims =
+                source.keys() > 0 && run.goal.isJudged(run, new JavaChecks.Comparison(source.at(), at), epoch)
+                        ? new CheckedClaims(run).ofRow(source.table(), run.rows.key(row, state), epoch)
+                        : Set.of();
+        Optional<Gap> flaw = state.row(row)
+                .map(LockedRow::stale)
+                .orElse(Optional.of(Gap.LOCK_LOST))
+                .or(() -> Optional.of(RowGaps.otherEquality(at)).filter(any -> !isByValue))
+                .or(() -> Optional.of(RowGaps.unknownEpoch(at)).filter(any -> claims.isEmpty()));
+        if (flaw.isPresent()) {
+            run.goal.flaw(flaw.get());
+            return Optional.empty();
+        }
+        State equal = state.withRow(
+                row, each -> each.with(new LockedRow.Compared(at, mayBeNull)).with(new LockedRow.Awaits(claims)));
+        run.goal.compared(frame, test, source.table(), epoch, state);
+        return Optional.of(List.of(
+                RowTests.answer(hold(row, equal), true),
+                RowTests.answer(
+                        run.goal.missed(state.connectionOf(row), claims, RowTests.answer(state, false)), false)));
+    }
+
+    /** Returns the state in which the compared claims are checked, if all tests of the row have passed. */
+    State hold(int row, State state) {
+        RowSource source = run.rows.source(row);
+        LockedRow known = state.row(row).orElseThrow();
+        Set<ClaimId> claims = known.all(LockedRow.Awaits.class)
+                .flatMap(each -> each.claims().stream())
+                .collect(Collectors.toSet());
+        List<String> excluded =
+                known.all(LockedRow.Status.class).map(LockedRow.Status::literal).toList();
+        boolean hasPassed = known.status()
+                .map(source.mapping()::isHeld)
+                .orElseGet(() -> excluded.containsAll(statuses.getOrDefault(row, Set.of()))
+                        && excluded.stream().noneMatch(source.mapping()::isHeld));
+        if (claims.isEmpty() || !hasPassed || !source.hasOwnEpoch(known) || !run.goal.isJudged(run, source, known)) {
+            return state;
+        }
+        return state.withRow(
+                        row,
+                        each -> each.without(LockedRow.Awaits.class::isInstance)
+                                .with(new LockedRow.Held(RowLock.OF_HELD_JOB)))
+                .update(
+                        state.connectionOf(row),
+                        each -> each.check(
+                                run.goal.countsClaims() ? ClaimId.union(claims, Set.of(ClaimId.CANDIDATES)) : claims));
+    }
+}

@@ -1,0 +1,165 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.types.Repositories;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the code that may put a job into a persistence context, and the callers that share their context with a method.
+ */
+final class JobLoads {
+    private final TransactionModel model;
+    private final Map<String, Boolean> leading = new HashMap<>();
+    private final Map<Member, Boolean> inRequest = new HashMap<>();
+    private final Map<List<Object>, Optional<Position>> earlier = new HashMap<>();
+
+    JobLoads(TransactionModel model) {
+        this.model = model;
+    }
+
+    boolean isOfJpa(TypedBody body, Expression.Call call) {
+        String owner = body.owner(call);
+        return model.sql.isRepository(owner)
+                || Stream.of(
+                                "jakarta.persistence.",
+                                "javax.persistence.",
+                                "org.hibernate.",
+                                "com.querydsl.jpa.",
+                                "io.quarkus.hibernate.")
+                        .anyMatch(owner::startsWith);
+    }
+
+    /** Whether a call of a library may load a job, or an entity through which one can be loaded. */
+    boolean mayLoad(TypedBody body, Expression.Call call) {
+        if (!body.targetsWithBody(call).isEmpty()
+                || !isOfJpa(body, call)
+                || call.name()
+                        .matches(
+                                "(create|set|count|exists|flush|clear|executeUpdate|persist|unwrap|getCriteriaBuilder).*")) {
+            return false;
+        }
+        StaticType result = body.type(call).content();
+        if (Containers.isValue(result.name()) || result.name().equals("void")) {
+            return false;
+        } else if (model.isEntity(result.name())) {
+            return leadsToJob(result.name());
+        }
+        // A projection can wrap the entity of its repository.
+        return new Repositories(model.module())
+                .entity(StaticType.of(body.owner(call)))
+                .map(each -> leadsToJob(each.name()) || leadsToJob(result.name()))
+                .orElseGet(() -> model.sql.isStatement(body, call));
+    }
+
+    private boolean leadsToJob(String type) {
+        ProgramIndex module = model.module();
+        return leading.computeIfAbsent(
+                type,
+                key -> Worklist.closure(
+                                List.of(type),
+                                next -> model.graph
+                                        .withSubtypes(next)
+                                        .flatMap(model.graph::applicationTypes)
+                                        .flatMap(ProgramIndex.Known::fields)
+                                        .map(field ->
+                                                Attribute.of(module, field).target())
+                                        .filter(model.graph::isApplication))
+                        .stream()
+                        .anyMatch(each -> model.sql.jobTableOf(each).isPresent()));
+    }
+
+    /** Returns the first call in a method that gives it a job's entity. */
+    Optional<Position> firstIn(Member member) {
+        TypedBody body = model.graph.body(member);
+        return body.syntax().calls().stream()
+                .filter(call -> loads(body, call)
+                        && !model.sql.savesJob(body, call)
+                        && model.sql
+                                .jobTableOf(body.type(call).content().name())
+                                .isPresent()
+                        && model.calleesAt(member, call).noneMatch(model.claimMethods()::areReachedFrom))
+                .min(Comparator.comparingInt(call -> call.span().end()))
+                .map(call -> new Position(member, call.span()));
+    }
+
+    /** By default, Boot keeps one persistence context for a whole web request, on its thread. */
+    boolean mayBeInRequest(Member member) {
+        return inRequest.computeIfAbsent(
+                member,
+                key -> onThread(member).stream()
+                        .anyMatch(each -> each.hasBody()
+                                && EntryPoints.of(model.graph).of(each).equals(Optional.of(Start.REQUEST))));
+    }
+
+    /**
+     * Returns a call by which a caller may have filled the context in which a method starts.
+     *
+     * @param joins whether the method takes part in its caller's transaction
+     * @param onlyClaims whether only a claim counts
+     */
+    Optional<Position> before(Member member, boolean joins, boolean onlyClaims) {
+        return earlier.computeIfAbsent(
+                List.of(member, joins, onlyClaims),
+                key -> onThread(member).stream()
+                        .flatMap(this::callsOnThread)
+                        .filter(link -> mayBeInRequest(link.caller())
+                                || (joins
+                                        && (model.mayBegin(link.caller()) || model.mayBeInTransaction(link.caller()))))
+                        .flatMap(link -> {
+                            TypedBody body = model.graph.body(link.caller());
+                            return body.syntax().calls().stream()
+                                    .filter(call -> mayPrecede(body.syntax(), call, link.call()))
+                                    .filter(call -> onlyClaims
+                                            ? model.calleesAt(link.caller(), call)
+                                                    .anyMatch(model.claimMethods()::areReachedFrom)
+                                            : loads(body, call))
+                                    .map(call -> new Position(link.caller(), call.span()));
+                        })
+                        .findFirst());
+    }
+
+    private boolean loads(TypedBody body, Expression.Call call) {
+        return mayLoad(body, call)
+                || model.calleesAt(body.member(), call).anyMatch(each -> model.has(each, Effect.LOADS_JOBS));
+    }
+
+    private static boolean mayPrecede(BodySyntax syntax, Expression.Call one, Expression.Call other) {
+        return one.span().end() < other.span().end()
+                || syntax.isReference(other)
+                || syntax.enclosingClosure(other).isPresent()
+                || syntax.nodes(Statement.Loop.class)
+                        .anyMatch(loop ->
+                                loop.span().contains(one.span()) && loop.span().contains(other.span()));
+    }
+
+    private Set<Member> onThread(Member member) {
+        return Worklist.closure(List.of(member), next -> callsOnThread(next).map(Links.Link::caller));
+    }
+
+    private Stream<Links.Link> callsOnThread(Member callee) {
+        return model.advice(callee).isAsynchronous() && model.passage(callee) == Passage.ALWAYS
+                ? Stream.empty()
+                : model.links().to(callee).stream()
+                        .filter(link -> !link.places().equals(Set.of(Placement.ELSEWHERE)));
+    }
+}

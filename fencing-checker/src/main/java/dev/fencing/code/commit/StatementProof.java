@@ -1,0 +1,93 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Span;
+import dev.fencing.table.RowLock;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Proves that a statement commits only together with a claim check and, if it {@code needsRow}, that it selects the
+ * checked row by its key.
+ */
+final class StatementProof extends RowProof {
+    private final Set<Span> calls;
+    private final boolean needsRow;
+    private RowLock lock = RowLock.OF_HELD_JOB;
+
+    StatementProof(TransactionModel model, Member member, Set<Member> chain, Set<Span> calls, boolean needsRow) {
+        super(model, member, chain);
+        this.calls = calls;
+        this.needsRow = needsRow;
+    }
+
+    RowLock lock() {
+        return lock;
+    }
+
+    @Override
+    boolean isSite(Member in, Span code) {
+        return calls.contains(code) && in.equals(member);
+    }
+
+    /**
+     * Like any other write, it must take its values from checked claims only, and keep their locks until it commits.
+     */
+    @Override
+    public State execute(Execution execution, State before) {
+        State state = before;
+        for (Site site : execution.sites()) {
+            met(site);
+            if (state.on(execution.connection()).isEmpty()) {
+                fail(site, Gap.NO_TRANSACTION);
+            }
+            state = state.update(execution.connection(), each -> each.write(site, execution.claimsIn(before)));
+        }
+        return state;
+    }
+
+    @Override
+    public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+        SourceCalls.Invocation call = statement.call();
+        if (needsRow && !call.sites().isEmpty()) {
+            RowLock weakest = statement.texts().stream()
+                    .map(text -> lockOf(statement, text, result.state()))
+                    .min(Comparator.naturalOrder())
+                    .orElse(RowLock.NONE);
+            lock = Collections.min(List.of(lock, weakest));
+            call.sites().stream().filter(any -> weakest == RowLock.NONE).forEach(site -> fail(site, Gap.NO_CHECK));
+        } else if (needsRow) {
+            // A helper executes the SQL that it is given, and its bindings are not followed.
+            call.frame().call().sites().forEach(site -> fail(site, Gap.UNFOLLOWED));
+        }
+        return result;
+    }
+
+    private RowLock lockOf(Sent statement, ExecutedSql.Sql text, State state) {
+        return text.role().rowWrite().stream()
+                .flatMap(write -> statement
+                        .run()
+                        .rows
+                        .withKey(
+                                model.sql.tableOf(write.table()),
+                                statement.values(text, write.key(), state),
+                                statement.connection(),
+                                state))
+                .map(row -> state.row(row).orElseThrow().lock())
+                .max(Comparator.naturalOrder())
+                .orElse(RowLock.NONE);
+    }
+
+    @Override
+    public void giveUp(Span root, Gap reason) {
+        model.limitedIn(member, reason);
+        super.giveUp(root, reason);
+    }
+
+    @Override
+    public boolean isLost() {
+        return failures() > 0;
+    }
+}
