@@ -1,21 +1,23 @@
 package dev.fencing.code;
 
+import dev.fencing.code.survey.JobSurvey;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.SurveyedJob;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link JavaChecker} that knows the other inputs of its project, and lists entry points. This type is internal. */
 public final class ProjectChecker {
 
     private final JavaChecker checker;
+    private @Nullable JobSurvey survey;
 
     public ProjectChecker(
             Module sources, Declarations declarations, FenceChecker sql, Surroundings surroundings, LocalDate today) {
@@ -37,9 +39,12 @@ public final class ProjectChecker {
         return checker.stored().followed();
     }
 
-    /** Returns the jobs, given the findings of all files. */
-    public List<SurveyedJob> jobs(List<Finding> findings) {
-        return checker.survey().jobs(findings);
+    /** Returns the jobs and job tables. Call it after all files have been checked. */
+    public JobSurvey survey() {
+        if (survey == null) {
+            survey = checker.survey();
+        }
+        return survey;
     }
 
     /** Returns the paths from the jobs that run a statement of a mapper file, which writes a table. */

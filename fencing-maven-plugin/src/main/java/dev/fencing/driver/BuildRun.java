@@ -239,8 +239,11 @@ public final class BuildRun {
                     progress.now("preparing the report");
                     hasTables |= !build.declarations(program).isEmpty();
                     ModuleReports reporter = new ModuleReports(build, program, today);
-                    found.forEach((module, own) ->
-                            add(module, () -> reporter.of(module, own), build.declarations(program), modules));
+                    found.forEach((module, own) -> add(
+                            module,
+                            () -> reporter.of(module, own).withSteps(check.steps(module)),
+                            build.declarations(program),
+                            modules));
                     program.close();
                 }
             }

@@ -44,13 +44,15 @@ public final class SurveyRun {
     private final Set<String> unread = new TreeSet<>();
 
     private final Map<String, SurveyedJobTable> jobTables = new TreeMap<>();
+    private final Set<String> computed = new LinkedHashSet<>();
 
     private SurveyRun() {}
 
     /** Prints the summary, and writes the whole survey as a page. */
     public static void publish(List<ModuleConfig> modules, String title, Path html, Consumer<String> output) {
         Survey survey = of(modules, output);
-        SurveyReport.lines(survey).forEach(output);
+        SurveyReport.lines(survey, modules.get(0).config().frontEnd()::explainCommand)
+                .forEach(output);
         Outputs.write(html, SurveyReport.html(survey, title));
         output.accept("Report: " + html);
     }
@@ -80,7 +82,8 @@ public final class SurveyRun {
                         Optional.ofNullable(run.jobTables.get(name))),
                 List.copyOf(run.unknownEntries),
                 List.copyOf(run.unread),
-                List.copyOf(run.jobTables.values()));
+                List.copyOf(run.jobTables.values()),
+                List.copyOf(run.computed));
     }
 
     private void add(Build build, Program program, Progress progress) {
@@ -121,7 +124,10 @@ public final class SurveyRun {
                     .forEach(part -> unread.add(part.path() + ": " + part.reason()));
         });
         program.sources().unreadable().forEach(path -> unread.add(path + ": It cannot be parsed as Java."));
-        claims.tables(today, progress).forEach(table -> jobTables.putIfAbsent(table.name(), table));
+        JobTableSurvey.Result tables = claims.find(
+                results.values().stream().map(ProgramCheck.Found::schema).toList(), today, progress);
+        computed.addAll(tables.computed());
+        tables.tables().forEach(table -> jobTables.putIfAbsent(table.name(), table));
         program.close();
     }
 

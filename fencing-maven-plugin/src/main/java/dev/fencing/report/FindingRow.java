@@ -124,4 +124,9 @@ record FindingRow(
     boolean hasFix() {
         return !fix.isEmpty() && !baselined;
     }
+
+    /** Returns the id of its element in the HTML report. */
+    String anchor() {
+        return "finding-" + Integer.toHexString((path + rule.id() + message).hashCode()) + "-" + line + "-" + column;
+    }
 }

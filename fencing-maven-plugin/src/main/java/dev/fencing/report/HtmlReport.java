@@ -1,5 +1,6 @@
 package dev.fencing.report;
 
+import dev.fencing.rule.Severity;
 import io.jstach.jstache.JStache;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,6 +43,7 @@ public final class HtmlReport {
             String tone,
             List<ModuleReport> modules,
             List<TableOverview> tables,
+            List<StatePicture> pictures,
             List<FileFindings> files,
             Optional<String> omitted,
             List<Section> sections,
@@ -98,6 +101,7 @@ public final class HtmlReport {
                 tone,
                 report.modules(),
                 writes.stream().map(TableWrites::table).toList(),
+                pictures(report, shown, writes),
                 files(findings, shown),
                 omitted(findings.size(), shown.size(), "finding"),
                 sections(report),
@@ -110,6 +114,38 @@ public final class HtmlReport {
                         .map(rule -> new RulePage(rule.id(), HelpPage.of(rule)))
                         .toList(),
                 !report.overrides().isEmpty());
+    }
+
+    private static List<StatePicture> pictures(BuildReport report, List<FindingRow> shown, List<TableWrites> writes) {
+        Map<String, List<FindingRow>> byFile =
+                report.findings().stream().collect(Collectors.groupingBy(FindingRow::path));
+        Map<String, List<StatePicture.Item>> byTable = new TreeMap<>();
+        report.all(ModuleReport::steps).distinct().forEach(step -> {
+            Optional<FindingRow> fault = byFile.getOrDefault(step.path(), List.of()).stream()
+                    .filter(row -> row.table().equals(step.table())
+                            && row.line() <= step.line()
+                            && step.line() <= row.endLine())
+                    .min(FindingRow.BY_URGENCY);
+            String ofTable = writes.stream()
+                    .map(TableWrites::table)
+                    .filter(each -> each.written() && each.name().equals(TableOverview.name(step.table())))
+                    .map(each -> "table-" + each.index())
+                    .findFirst()
+                    .orElse("tables");
+            byTable.computeIfAbsent(step.table(), key -> new ArrayList<>())
+                    .add(new StatePicture.Item(
+                            step,
+                            Printable.clean(step.path().substring(step.path().lastIndexOf('/') + 1)) + ":"
+                                    + step.line(),
+                            fault.map(row -> row.severity() == Severity.ERROR ? "violating" : "unverified")
+                                    .orElse("muted"),
+                            fault.filter(shown::contains)
+                                    .map(FindingRow::anchor)
+                                    .orElse(ofTable)));
+        });
+        return byTable.entrySet().stream()
+                .map(each -> StatePicture.of(TableOverview.name(each.getKey()), each.getValue()))
+                .toList();
     }
 
     private static List<FileFindings> files(List<FindingRow> findings, List<FindingRow> shown) {

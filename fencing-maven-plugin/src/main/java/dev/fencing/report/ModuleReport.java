@@ -1,6 +1,7 @@
 package dev.fencing.report;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.fencing.rule.JobStep;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ public record ModuleReport(
         List<FindingRow> findings,
         List<WriteGroup> writes,
         List<EntryPointRow> entryPoints,
+        List<JobStep> steps,
         List<String> tables,
         Set<String> withoutEpochColumn,
         List<String> unread,
@@ -52,6 +54,9 @@ public record ModuleReport(
                         .toList(),
                 WriteGroup.in(report, paths),
                 report.entryPoints().stream().map(each -> each.in(paths)).toList(),
+                report.steps().stream()
+                        .map(each -> each.in(paths.apply(each.path())))
+                        .toList(),
                 coverage.tables(),
                 coverage.withoutEpochColumn(),
                 Stream.concat(
@@ -73,6 +78,7 @@ public record ModuleReport(
                 Printable.clean(name),
                 state,
                 Printable.clean(reason),
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -7,6 +7,7 @@ import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.JobStep;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Chars;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param stale baseline entries that match nothing, each with its unused count
  * @param sites every write to a declared table
  * @param entryPoints the methods in which the paths to those writes begin
+ * @param steps the statements of the claim tables
  * @param outdated the baseline entries that pruning would rewrite, because they have moved or have an older format
  */
 public record Report(
@@ -40,6 +42,7 @@ public record Report(
         List<ReportedSite> sites,
         Coverage coverage,
         List<EntryPointRow> entryPoints,
+        List<JobStep> steps,
         Baseline outdated) {
 
     /** Creates a report without entry points. */
@@ -49,7 +52,7 @@ public record Report(
             List<BaselineEntry> stale,
             List<ReportedSite> sites,
             Coverage coverage) {
-        this(findings, baselined, stale, sites, coverage, List.of(), Baseline.empty());
+        this(findings, baselined, stale, sites, coverage, List.of(), List.of(), Baseline.empty());
     }
 
     public Report {
@@ -101,7 +104,12 @@ public record Report(
                 found.stream()
                         .map(each -> EntryPointRow.of(each, lines.apply(each.path())))
                         .toList(),
+                steps,
                 outdated);
+    }
+
+    public Report withSteps(List<JobStep> found) {
+        return new Report(findings, baselined, stale, sites, coverage, entryPoints, found, outdated);
     }
 
     /** Returns the findings, without those that only decide the severity of others until a baseline is applied. */
@@ -146,13 +154,21 @@ public record Report(
                 sites,
                 coverage,
                 entryPoints,
+                steps,
                 matcher.moved().plus(matcher.old()));
     }
 
     /** Keeps only some of the findings that no baseline suppresses. */
     public Report filter(Predicate<ReportedFinding> wanted) {
         return new Report(
-                findings.stream().filter(wanted).toList(), baselined, stale, sites, coverage, entryPoints, outdated);
+                findings.stream().filter(wanted).toList(),
+                baselined,
+                stale,
+                sites,
+                coverage,
+                entryPoints,
+                steps,
+                outdated);
     }
 
     public Report adding(List<ReportedFinding> more) {
@@ -160,15 +176,15 @@ public record Report(
                 .distinct()
                 .sorted(ReportedFinding.ORDER)
                 .toList();
-        return new Report(all, baselined, stale, sites, coverage, entryPoints, outdated);
+        return new Report(all, baselined, stale, sites, coverage, entryPoints, steps, outdated);
     }
 
     public Report withStale(List<BaselineEntry> entries) {
-        return new Report(findings, baselined, entries, sites, coverage, entryPoints, outdated);
+        return new Report(findings, baselined, entries, sites, coverage, entryPoints, steps, outdated);
     }
 
     public Report withOutdated(Baseline entries) {
-        return new Report(findings, baselined, stale, sites, coverage, entryPoints, entries);
+        return new Report(findings, baselined, stale, sites, coverage, entryPoints, steps, entries);
     }
 
     /** Whether nothing was read and there is nothing to print. */

@@ -18,13 +18,15 @@ import java.util.stream.Stream;
  *
  * @param unknownEntries methods that write a table, and that an unknown framework may run as jobs
  * @param unread the inputs that were not analysed, each with the reason
+ * @param computed the places of the likely claims whose table's name is computed
  */
 public record Survey(
         List<Entry> jobs,
         List<Table> tables,
         List<String> unknownEntries,
         List<String> unread,
-        List<SurveyedJobTable> jobTables) {
+        List<SurveyedJobTable> jobTables,
+        List<String> computed) {
 
     static final String ORDER =
             "Jobs that can overwrite newer data come first, ordered by their riskiest write and then by how many tables they share with other writers.";
@@ -43,8 +45,7 @@ public record Survey(
         String declaration() {
             return isDeclared
                     ? "already declared"
-                    : ofJobs.map(SurveyedJobTable::declaration)
-                            .orElse("@FencedTable(value = " + quoted(name) + ", fence = Fence.TRANSACTION)");
+                    : "@FencedTable(value = " + quoted(name) + ", fence = Fence.TRANSACTION)";
         }
     }
 
@@ -74,8 +75,18 @@ public record Survey(
         }
     }
 
-    /** A job with what it writes, the most exposed table first. */
-    public record Entry(SurveyedJob job, String place, List<Use> uses) {
+    /**
+     * A job with what it writes, the most exposed table first.
+     *
+     * @param claimed the job table whose worker it is
+     * @param suspect a faulty or unjudged statement on a job table, which it may run unseen
+     */
+    public record Entry(
+            SurveyedJob job,
+            String place,
+            List<Use> uses,
+            Optional<SurveyedJobTable> claimed,
+            Optional<String> suspect) {
         Optional<Form> riskiest() {
             return uses.stream().findFirst().map(use -> use.written().form());
         }
@@ -117,7 +128,13 @@ public record Survey(
         }
 
         private String ofTables() {
-            if (uses.isEmpty()) {
+            if (claimed.isPresent() && !isFenced()) {
+                return ofWorker(claimed.get());
+            } else if (uses.isEmpty() && job.starts().isEmpty() && suspect.isPresent()) {
+                return "No path to a write was seen"
+                        + (job.unclear().isEmpty() ? "" : ", but some of its code was not understood")
+                        + ". See whether it runs " + suspect.get() + ".";
+            } else if (uses.isEmpty()) {
                 return !job.unclear().isEmpty()
                         ? "No write was found. Read the code that was not understood: it may write a table."
                         : job.starts().isEmpty() ? "No write was found." : "See the jobs that it starts.";
@@ -126,23 +143,24 @@ public record Survey(
                         ? "Run the check, which judges each of its writes."
                         : "Declare its tables, so that the check judges their writes.";
             }
-            Optional<Table> claimed = uses.stream()
-                    .filter(use -> use.written().form() != Form.INSERTS)
-                    .map(Use::table)
-                    .filter(table -> table.ofJobs().isPresent())
-                    .findFirst();
-            if (claimed.isPresent()) {
-                // Its own claim may be its fence, which only the check can prove.
-                return "It writes the job table " + claimed.get().name() + ". "
-                        + (claimed.get().isDeclared() ? "Run" : "Declare that with @ClaimTable, and run")
-                        + " the check, which shows whether a stale worker can still write.";
-            }
-            Use first = uses.get(0);
+            // A lease for the whole job is no remedy for a write to a job table.
+            Use first = uses.stream()
+                    .filter(use -> use.table().ofJobs().isEmpty())
+                    .findFirst()
+                    .orElse(uses.get(0));
             Form form = first.written().form();
-            if (form.isRisky()) {
+            if (form.isRisky() && first.table().ofJobs().isEmpty()) {
                 return "Fence it: " + first.writer() + " " + form.label() + ", so a late run "
                         + (form == Form.UNKNOWN ? "might" : "can") + " overwrite or delete newer data in "
                         + first.table().name() + ".";
+            }
+            Optional<SurveyedJobTable> changed = uses.stream()
+                    .filter(use -> use.written().form() != Form.INSERTS)
+                    .flatMap(use -> use.table().ofJobs().stream())
+                    .findFirst();
+            if (changed.isPresent()) {
+                return "It writes the job table " + changed.get().name()
+                        + ", and was not seen to claim a job. See that table.";
             }
             return "No write that overwrites newer data was found. A late run could still "
                     + uses.stream()
@@ -152,6 +170,18 @@ public record Survey(
                     + (job.unclear().isEmpty() && job.distant().isEmpty()
                             ? "."
                             : ". It may have other writes, which were not judged.");
+        }
+
+        private static String ofWorker(SurveyedJobTable table) {
+            return "It works on the job table " + table.name() + ". "
+                    + switch (table.takeover()) {
+                        case ROW_STAYS_LOCKED -> "It keeps the job's row locked during the whole work.";
+                        case NOT_FOUND -> "No statement was found that takes its job over.";
+                        // Its own claim may be its fence, which only the check can prove.
+                        case BY_AGE ->
+                            (table.isDeclared() ? "Run" : "Declare that with @ClaimTable, and run")
+                                    + " the check, which shows whether a stale worker can still write.";
+                    };
         }
 
         private static String lateEffect(Form form) {
@@ -186,10 +216,18 @@ public record Survey(
             Function<String, Table> tables,
             List<String> unknownEntries,
             List<String> unread,
-            List<SurveyedJobTable> jobTables) {
+            List<SurveyedJobTable> jobTables,
+            List<String> computed) {
         Map<String, Long> writers = jobs.stream()
                 .flatMap(job -> job.found().tables().stream())
                 .collect(Collectors.groupingBy(Written::table, Collectors.counting()));
+        Optional<String> suspect = Stream.concat(
+                        jobTables.stream()
+                                .flatMap(each -> each.faulty().stream())
+                                .filter(each -> each.verdict() == SurveyedJobTable.Verdict.STALE)
+                                .map(SurveyedJobTable.Judged::place),
+                        computed.stream())
+                .findFirst();
         List<Entry> entries = jobs.stream()
                 .map(job -> new Entry(
                         job.found(),
@@ -201,7 +239,11 @@ public record Survey(
                                                 (Use use) -> use.written().form())
                                         .thenComparing(
                                                 use -> use.written().calls().size()))
-                                .toList()))
+                                .toList(),
+                        jobTables.stream()
+                                .filter(table -> isWorker(job.found(), table))
+                                .min(Comparator.comparing(SurveyedJobTable::takeover)),
+                        suspect))
                 .sorted(Comparator.comparing(Entry::isFenced)
                         .thenComparing(each -> each.uses().isEmpty())
                         .thenComparing(each -> each.riskiest().orElse(Form.INSERTS))
@@ -220,7 +262,17 @@ public record Survey(
                         .toList(),
                 unknownEntries,
                 unread,
-                jobTables);
+                jobTables,
+                computed);
+    }
+
+    /** If the claim of a declared table was not recognised, each job that changes the table may be its worker. */
+    private static boolean isWorker(SurveyedJob job, SurveyedJobTable table) {
+        return table.workers().contains(job.name())
+                || (table.isDeclared()
+                        && table.workers().isEmpty()
+                        && job.tables().stream()
+                                .anyMatch(each -> each.table().equals(table.name()) && each.form() != Form.INSERTS));
     }
 
     String headline() {
@@ -229,18 +281,29 @@ public record Survey(
                 + Counted.of(tables.size(), "table");
     }
 
-    /** Describes the job tables, with at most {@code limit} items in each list. */
-    List<List<String>> describeJobTables(int limit) {
-        return jobTables.stream()
-                .map(each -> each.lines(writtenWith(each), limit))
-                .toList();
+    /** Returns the tables that hold no jobs. */
+    List<Table> business() {
+        return tables.stream().filter(table -> table.ofJobs().isEmpty()).toList();
     }
 
-    private List<String> writtenWith(SurveyedJobTable claimed) {
+    /** Says how to protect those tables. The worker of a job table is fenced by its own claim. */
+    String howToProtect() {
+        boolean needsLease = jobs.stream()
+                .anyMatch(job -> job.claimed().isEmpty()
+                        && job.uses().stream()
+                                .anyMatch(use -> use.table().ofJobs().isEmpty()));
+        return "To protect a table, declare it, "
+                + (needsLease
+                        ? "annotate its jobs with @FencedJob"
+                                + (jobTables.isEmpty() ? "" : " unless they work on a job table") + ", and"
+                        : "let its workers check their claim in the transaction that writes it, and annotate")
+                + " its other writers with @NonJobWriter:";
+    }
+
+    /** Returns the other tables that the workers of a job table write. */
+    List<String> writtenWith(SurveyedJobTable claimed) {
         return jobs.stream()
-                .filter(job -> job.uses().stream()
-                        .anyMatch(use -> use.table().name().equals(claimed.name())
-                                && use.written().form() != Form.INSERTS))
+                .filter(job -> isWorker(job.job(), claimed))
                 .flatMap(job -> job.uses().stream().map(Use::table))
                 .filter(table -> table.ofJobs().isEmpty())
                 .map(Table::name)

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Shows a survey: its beginning on the console, and all of it on a page. */
 public final class SurveyReport {
@@ -20,17 +22,29 @@ public final class SurveyReport {
     private static final String CAVEAT =
             "The survey does not see reflection, other services, or schedulers and clients that it does not know.";
 
+    private static final String COMPUTED =
+            "This may claim or renew a job, but was not judged, because its table's name is computed: ";
+
     private SurveyReport() {}
 
-    public static List<String> lines(Survey survey) {
+    /** @param explain gives the command that shows a page of the manual */
+    public static List<String> lines(Survey survey, UnaryOperator<String> explain) {
         List<String> lines = new ArrayList<>(List.of(survey.headline() + "."));
-        survey.describeJobTables(LISTED_STATEMENTS).stream()
-                .limit(LISTED_TABLES)
-                .forEach(table -> {
-                    lines.add("");
-                    lines.addAll(table);
-                });
+        survey.jobTables().stream().limit(LISTED_TABLES).forEach(table -> {
+            lines.add("");
+            lines.add(table.heading() + ", " + table.origin());
+            Stream.of(
+                            table.advice(LISTED_STATEMENTS).stream(),
+                            table.faults().stream().limit(LISTED_STATEMENTS),
+                            more("", table.faults().size() - LISTED_STATEMENTS, "more statement").stream(),
+                            alsoWritten(survey, table, LISTED_STATEMENTS))
+                    .flatMap(each -> each)
+                    .forEach(line -> lines.add("  " + line));
+        });
         more("", survey.jobTables().size() - LISTED_TABLES, "more job table").ifPresent(lines::add);
+        survey.computed().stream().limit(LISTED_STATEMENTS).forEach(each -> lines.add(COMPUTED + each));
+        more("", survey.computed().size() - LISTED_STATEMENTS, "more such statement")
+                .ifPresent(lines::add);
         if (survey.jobs().size() > 1) {
             lines.add(Survey.ORDER);
         }
@@ -47,15 +61,9 @@ public final class SurveyReport {
             lines.add("  advice: " + entry.advice());
         });
         more("", survey.jobs().size() - LISTED_JOBS, "more job").ifPresent(lines::add);
-        List<Survey.Table> business = survey.tables().stream()
-                .filter(table -> table.ofJobs().isEmpty())
-                .toList();
+        List<Survey.Table> business = survey.business();
         if (!business.isEmpty()) {
-            lines.addAll(List.of(
-                    "",
-                    "To protect a table, declare it, annotate its jobs with @FencedJob"
-                            + (survey.jobTables().isEmpty() ? "" : " unless they check their own claim")
-                            + ", and its other writers with @NonJobWriter:"));
+            lines.addAll(List.of("", survey.howToProtect()));
         }
         business.stream()
                 .limit(LISTED_TABLES)
@@ -63,7 +71,8 @@ public final class SurveyReport {
                         + " // " + Counted.of(table.otherWriters(), "other writer")));
         more("  ", business.size() - LISTED_TABLES, "more table").ifPresent(lines::add);
         if (!business.isEmpty() && survey.jobTables().isEmpty()) {
-            lines.add("If your workers claim their jobs from one of these tables, see 'explain claim-tables' instead.");
+            lines.add("If your workers claim their jobs from one of these tables, see " + explain.apply("claim-tables")
+                    + " instead.");
         }
         lines.add("");
         if (!survey.unknownEntries().isEmpty()) {
@@ -76,6 +85,13 @@ public final class SurveyReport {
         return lines.stream()
                 .map(line -> Printable.clean(line).replace('\n', ' '))
                 .toList();
+    }
+
+    private static Stream<String> alsoWritten(Survey survey, SurveyedJobTable table, int limit) {
+        List<String> written = survey.writtenWith(table);
+        return written.isEmpty()
+                ? Stream.empty()
+                : Stream.of("its workers also write: " + Counted.list(written, limit));
     }
 
     private static Optional<String> more(String indent, int count, String noun) {
@@ -121,7 +137,37 @@ public final class SurveyReport {
         return (2 * row + 1) * height / (2 * rows);
     }
 
-    record Section(String heading, List<String> items) {}
+    record Linked(String anchor, SurveyedJobTable.Judged statement) {}
+
+    record Card(int index, SurveyedJobTable table, List<String> items) {
+        List<Linked> code() {
+            return linked(table.statements());
+        }
+
+        List<Linked> faults() {
+            return linked(table.faulty());
+        }
+
+        StatePicture picture() {
+            return StatePicture.of(
+                    table.name(),
+                    code().stream()
+                            .map(each -> new StatePicture.Item(
+                                    each.statement().step(),
+                                    each.statement().name(),
+                                    each.statement().verdict().tone(),
+                                    each.anchor()))
+                            .toList());
+        }
+
+        private List<Linked> linked(List<SurveyedJobTable.Judged> statements) {
+            return statements.stream()
+                    .distinct()
+                    .map(each -> new Linked(
+                            "statement-" + index + "-" + table.statements().indexOf(each), each))
+                    .toList();
+        }
+    }
 
     record Line(int end, String tone) {}
 
@@ -134,10 +180,24 @@ public final class SurveyReport {
     @JStache(path = "dev/fencing/report/survey.mustache")
     record SurveyPage(
             String title, Survey survey, String order, String caveat, int height, List<Node> left, List<Node> right) {
-        List<Section> jobTables() {
-            return survey.describeJobTables(Integer.MAX_VALUE).stream()
-                    .map(lines -> new Section(lines.get(0), lines.subList(1, lines.size())))
+        List<Card> jobTables() {
+            return survey.jobTables().stream()
+                    .map(table -> new Card(
+                            survey.jobTables().indexOf(table),
+                            table,
+                            Stream.concat(
+                                            table.advice(Integer.MAX_VALUE).stream(),
+                                            alsoWritten(survey, table, Integer.MAX_VALUE))
+                                    .toList()))
                     .toList();
+        }
+
+        List<String> computed() {
+            return survey.computed().stream().map(each -> COMPUTED + each).toList();
+        }
+
+        boolean hasBusiness() {
+            return !survey.business().isEmpty();
         }
 
         boolean partial() {

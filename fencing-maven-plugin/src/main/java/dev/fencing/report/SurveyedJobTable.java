@@ -1,8 +1,14 @@
 package dev.fencing.report;
 
+import dev.fencing.rule.JobStep;
+import dev.fencing.rule.survey.InferredTable;
 import dev.fencing.table.ClaimTable;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,41 +17,124 @@ import java.util.stream.Stream;
  *
  * @param hasToken whether it has an epoch or a ticket
  * @param claims the methods that claim its rows
- * @param faults the statements that the rules report under this declaration, each with its place
+ * @param workers the jobs that claim its rows, or work on a claimed one
  */
 public record SurveyedJobTable(
-        ClaimTable table, boolean isDeclared, boolean hasToken, List<String> claims, List<String> faults) {
+        ClaimTable table,
+        boolean isDeclared,
+        boolean hasToken,
+        InferredTable.Takeover takeover,
+        List<String> claims,
+        List<Judged> statements,
+        Set<String> workers) {
+
+    /** What is known against a statement, the worst first. */
+    public enum Verdict {
+        STALE("a stale worker could still run"),
+        REVIVES("can run a finished job again"),
+        ONLY_NAME("compares only the holder's name, which two claims can share"),
+        UNPROVED("may be safe, but is not proved"),
+        OF_REAPER("run by a reaper, and not proved"),
+        OF_REQUEST("run by a request, which may need @NonJobWriter"),
+        OF_SCRIPT("run by a script, and not proved"),
+        OF_OTHER("run by no known worker, and not proved"),
+        NONE("");
+
+        private final String words;
+
+        Verdict(String words) {
+            this.words = words;
+        }
+
+        String tone() {
+            return this == NONE ? "muted" : this == STALE || this == REVIVES ? "violating" : "unverified";
+        }
+    }
+
+    /** A statement with its code. The method is empty for a script. */
+    public record Judged(JobStep step, String method, String code, Verdict verdict) {
+        String place() {
+            return Printable.clean(step.path() + ":" + step.line() + (method.isEmpty() ? "" : " in " + method));
+        }
+
+        String name() {
+            return method.isEmpty() ? place() : method;
+        }
+
+        String fault() {
+            return verdict.words + ": " + place();
+        }
+
+        String excerpt() {
+            return Printable.shortened(
+                            code.lines().limit(1).collect(Collectors.joining()) + "\n"
+                                    + code.lines()
+                                            .skip(1)
+                                            .collect(Collectors.joining("\n"))
+                                            .stripIndent(),
+                            4_000)
+                    .strip();
+        }
+    }
+
+    public static SurveyedJobTable declared(ClaimTable table, Set<String> workers) {
+        return new SurveyedJobTable(table, true, true, InferredTable.Takeover.BY_AGE, List.of(), List.of(), workers);
+    }
 
     public String name() {
         return table.name().name();
     }
 
-    /** Returns the heading, and then the indented details. {@code written} are the tables that its workers write. */
-    List<String> lines(List<String> written, int limit) {
-        List<String> lines = new ArrayList<>();
+    String heading() {
+        return "Job table " + table.name();
+    }
+
+    String origin() {
+        return isDeclared
+                ? "already declared. Run the check, which judges its statements."
+                : "inferred from its statements. Compare the declaration with your schema.";
+    }
+
+    /** Returns the worst statement of each method, those of stale workers first. */
+    List<Judged> faulty() {
+        Map<String, Judged> worst = new LinkedHashMap<>();
+        statements.stream()
+                .filter(each -> each.verdict() != Verdict.NONE)
+                .sorted(Comparator.comparing(Judged::verdict))
+                .forEach(each -> worst.putIfAbsent(each.step().path() + each.name(), each));
+        return List.copyOf(worst.values());
+    }
+
+    public List<String> faults() {
+        return faulty().stream().map(Judged::fault).toList();
+    }
+
+    /** Says what to add and to declare, with at most {@code limit} methods. */
+    List<String> advice(int limit) {
         if (isDeclared) {
-            lines.add("Job table " + name() + ", already declared. Run the check, which judges its statements.");
-        } else {
-            lines.add("Job table " + name()
-                    + ", inferred from its statements. Compare the declaration with your schema.");
-            String epoch = table.epochColumn();
-            if (!hasToken) {
-                lines.add("  It has no epoch or ticket, so nothing tells a stale worker from its successor.");
-                lines.add("  add the column: ALTER TABLE " + name() + " ADD COLUMN " + epoch
-                        + " BIGINT NOT NULL DEFAULT 0");
-                lines.add("  raise and return it in each claim: SET " + epoch + " = " + epoch + " + 1");
-            }
-            lines.add("  declare: " + declaration());
-            if (!claims.isEmpty()) {
-                lines.add("  put @ClaimStatement on: " + Counted.list(claims, limit));
-            }
+            return List.of();
+        } else if (takeover == InferredTable.Takeover.ROW_STAYS_LOCKED) {
+            return List.of("Its worker keeps the row locked during the whole work, so nobody can take its job over.");
         }
-        faults.stream().limit(limit).forEach(fault -> lines.add("  " + fault));
-        if (faults.size() > limit) {
-            lines.add("  and " + Counted.of(faults.size() - limit, "more statement") + " in the report");
+        List<String> lines = new ArrayList<>();
+        String epoch = table.epochColumn();
+        if (takeover == InferredTable.Takeover.NOT_FOUND) {
+            lines.add(
+                    "No statement was found that takes a held job over by its age. You need the rest only if something does.");
+        } else if (!hasToken) {
+            lines.add("It has no epoch or ticket, so nothing tells one claim of a job from the next.");
         }
-        if (!written.isEmpty()) {
-            lines.add("  its workers also write: " + Counted.list(written, limit));
+        if (!hasToken) {
+            lines.add("add the column: ALTER TABLE " + table.name() + " ADD COLUMN " + epoch
+                    + " BIGINT NOT NULL DEFAULT 0");
+            lines.add("raise and return it in each claim: SET " + epoch + " = " + epoch + " + 1");
+        }
+        lines.add("declare: " + declaration());
+        if (table.declaredKey().isEmpty()) {
+            lines.add("Its primary key is unknown. Add all of its columns as keyColumns, unless it is id.");
+        }
+        if (!claims.isEmpty()) {
+            lines.add("put @ClaimStatement on: " + Counted.list(claims, limit));
         }
         return lines;
     }

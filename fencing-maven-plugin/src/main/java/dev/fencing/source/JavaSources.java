@@ -5,7 +5,6 @@ import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.code.checks.jobs.JobEffects;
 import dev.fencing.code.counters.CounterCheck;
@@ -18,8 +17,6 @@ import dev.fencing.code.mappers.MappedRelations;
 import dev.fencing.code.mappers.MapperMethods;
 import dev.fencing.code.mappers.UnseenStatements;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.survey.ClaimingMethods;
-import dev.fencing.code.survey.SourceNames;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
@@ -34,9 +31,9 @@ import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.SeenUpdate;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.rule.result.UnmarkedWriters;
+import dev.fencing.rule.survey.JobTableSearch;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -71,6 +68,7 @@ public final class JavaSources {
     private final Module module;
     private final Optional<SourceParser> parser;
     private Supplier<List<SurveyedJob>> jobs = List::of;
+    private Optional<ProjectChecker> last = Optional.empty();
 
     private JavaSources(
             List<SourceFile> read,
@@ -331,14 +329,9 @@ public final class JavaSources {
         return MappedTables.in(index());
     }
 
-    /** Returns the columns of a table's entities, by their attributes in lower case. */
-    public Map<String, String> columnsOf(String table) {
-        return new SourceNames(index()).columns(table);
-    }
-
-    /** Returns the methods that probably need {@code @ClaimStatement}. */
-    public List<String> claimMethods(List<SeenUpdate> claims, List<SeenUpdate> ofHolder) {
-        return new ClaimingMethods(CallGraph.of(index())).of(claims, ofHolder);
+    /** Returns the job tables among those that the last {@link #check} has declared. */
+    public JobTableSearch.Result jobTables(JobTableSearch search) {
+        return last.orElseThrow().survey().jobTables(search);
     }
 
     /** Returns the jobs, with the writes that the last {@link #check} has found. */
@@ -402,7 +395,8 @@ public final class JavaSources {
             }
         }
         findings.addAll(0, syntaxErrors());
-        jobs = () -> java.jobs(findings);
+        jobs = () -> java.survey().jobs(findings);
+        last = Optional.of(java);
         return new Checked(
                 new CheckResult(findings, sites),
                 java.entryPoints(),

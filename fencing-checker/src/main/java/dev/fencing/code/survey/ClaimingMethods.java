@@ -5,8 +5,8 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.context.SeenUpdate;
+import dev.fencing.rule.survey.InferredTable;
+import dev.fencing.rule.survey.RowStatement;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,19 +17,26 @@ import java.util.stream.Stream;
  * statement's own method only says whether it has changed a row, that is the caller which reads the job or makes its
  * ticket.
  */
-public record ClaimingMethods(CallGraph graph) {
+record ClaimingMethods(CallGraph graph, CallOrder order) {
 
     private static final Set<String> WITHOUT_CLAIM = Set.of("void", "boolean", "Boolean", "int", "Integer");
 
-    /** Returns the names of the methods for a table's claims. {@code ofHolder} are the updates that follow a claim. */
-    public List<String> of(List<SeenUpdate> claims, List<SeenUpdate> ofHolder) {
+    /** Returns the names of the methods for a table's claims. */
+    List<String> of(InferredTable table) {
         // A method that also acknowledges the job does the work, and returns its result instead of the claim.
-        Set<Member> workers =
-                withCallers(ofHolder.stream().flatMap(this::declaring).toList(), any -> true);
-        // A method whose statement returns the epoch should pass it on, even if it does not yet.
-        return claims.stream()
+        Set<Member> workers = withCallers(
+                table.statements(InferredTable.Role::isOfWorker).stream()
+                        .flatMap(this::declaring)
+                        .toList(),
+                any -> true);
+        // A method whose statement returns the epoch should pass it on, even if it does not yet. If no worker is known,
+        // any caller may be one.
+        return table.statements(InferredTable.Role.CLAIM::equals).stream()
                 .flatMap(claim -> declaring(claim)
-                        .flatMap(own -> claim.returnsRow() ? Stream.of(own) : returningClaim(own, workers).stream()))
+                        .flatMap(own ->
+                                workers.isEmpty() || claim.source().text().matches("(?is).*\\bRETURNING\\b.*")
+                                        ? Stream.of(own)
+                                        : returningClaim(own, workers).stream()))
                 .map(PathMessages::name)
                 .distinct()
                 .toList();
@@ -57,19 +64,7 @@ public record ClaimingMethods(CallGraph graph) {
                         : Stream.empty());
     }
 
-    private Stream<Member> declaring(SeenUpdate update) {
-        if (update.method().isPresent()) {
-            String name = update.method().get();
-            return graph.members()
-                    .filter(each -> name.endsWith(each.method().name())
-                            && name.equals(Names.simple(each.className()) + "."
-                                    + each.method().name()));
-        }
-        Span at = new Span(update.start(), update.start());
-        return graph.module().files().stream()
-                .filter(file -> file.path().equals(update.path()))
-                .flatMap(file -> graph.members(file).stream())
-                .filter(each -> each.field().isEmpty() && each.method().span().contains(at))
-                .limit(1);
+    private Stream<Member> declaring(RowStatement statement) {
+        return order.sites(statement).stream().map(CallOrder.Site::member);
     }
 }

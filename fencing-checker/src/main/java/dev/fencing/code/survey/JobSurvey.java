@@ -18,6 +18,7 @@ import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.SurveyedJob.Form;
 import dev.fencing.rule.SurveyedJob.Guard;
 import dev.fencing.rule.SurveyedJob.Written;
+import dev.fencing.rule.survey.JobTableSearch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,6 +73,7 @@ public final class JobSurvey {
     private final StoredValues stored;
     private final EarlierReads reads;
     private final WriteForms forms;
+    private final List<Run> all;
 
     public JobSurvey(OrmAnalysis orm, Paths paths) {
         this.orm = orm;
@@ -80,6 +82,11 @@ public final class JobSurvey {
         this.stored = new StoredValues(orm);
         this.reads = new EarlierReads(orm);
         this.forms = new WriteForms(orm);
+        this.all = new JobList(graph).all(paths);
+    }
+
+    public JobTableSearch.Result jobTables(JobTableSearch search) {
+        return new JobTables(orm, all).find(search);
     }
 
     public List<SurveyedJob> jobs(List<Finding> findings) {
@@ -87,10 +94,9 @@ public final class JobSurvey {
                 .filter(each -> UNCLEAR.contains(each.rule()) && each.paths().isEmpty())
                 .collect(Collectors.groupingBy(Finding::path));
         Map<Member, Run> runs = new LinkedHashMap<>();
-        new JobList(graph)
-                .all(paths).stream()
-                        .filter(run -> orm.scopes().isChecked(run.job().member()))
-                        .forEach(run -> runs.put(run.job().member(), run));
+        all.stream()
+                .filter(run -> orm.scopes().isChecked(run.job().member()))
+                .forEach(run -> runs.put(run.job().member(), run));
         Set<Member> wiring = runs.values().stream()
                 .filter(run -> isWiring(run, unclear))
                 .map(run -> run.job().member())

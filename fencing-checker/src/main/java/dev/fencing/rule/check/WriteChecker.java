@@ -95,6 +95,7 @@ final class WriteChecker {
             if (toTable.target().name() instanceof Target.Name.Known known) {
                 return checkNamed(step, toTable, known.table(), schema, isProtected);
             }
+            watch(step, write, Optional.empty());
         }
         return unknownTargetRules.check(step, write, isProtected).stream()
                 .map(Result::of)
@@ -127,10 +128,7 @@ final class WriteChecker {
                     .withWording(origin.wording(target.declared().name()));
             WriteOutcome outcome = check(new DeclaredWrite(step, write, target, schema, rules));
             TableName table = target.declared().name();
-            protocols
-                    .watcher()
-                    .ifPresent(survey ->
-                            SeenUpdate.of(step, write, table, origin, bindings).ifPresent(survey));
+            watch(step, write, Optional.of(table));
             PendingResult pending = PendingResult.ofWrite(step, write, List.of(table), outcome.diagnostic())
                     .settingEpoch(setsEpoch(write, target));
             Result result = new Result(
@@ -144,6 +142,13 @@ final class WriteChecker {
             results.add(result);
         }
         return results.isEmpty() ? checkTruncateCascade(step, write, name, schema, isProtected) : results;
+    }
+
+    private void watch(Step step, Write write, Optional<TableName> table) {
+        protocols
+                .watcher()
+                .ifPresent(survey ->
+                        SeenUpdate.of(step, write, table, origin, bindings).ifPresent(survey));
     }
 
     private WriteOutcome check(DeclaredWrite write) {

@@ -140,6 +140,10 @@ public final class Protocols {
                 : Optional.empty();
     }
 
+    Map<Statement, List<Move>> statementsOf(TableName table) {
+        return statements.getOrDefault(table.toString(), Map.of());
+    }
+
     public Statement statementOf(Move move) {
         return Objects.requireNonNull(places.get(move));
     }

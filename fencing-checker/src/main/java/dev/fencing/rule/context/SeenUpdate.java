@@ -6,8 +6,8 @@ import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
 import dev.fencing.write.Assignment;
+import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.List;
@@ -16,50 +16,51 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * An update, upsert or insert of a declared table, from which the survey infers job tables.
+ * A write from which the survey infers job tables.
  *
+ * @param table empty if its name is computed
  * @param statement the whole statement, whose WITH clause may choose the rows
  * @param onlyInserts whether the assignments are the values of a new row
- * @param isOfEntity whether it names attributes instead of columns
+ * @param isGenerated whether it stands for the call of a library
  * @param method the mapper's or repository's method that declares it
  */
 public record SeenUpdate(
-        String table,
+        Optional<TableName> table,
         String path,
         int start,
         Tokens statement,
         List<Assignment> assignments,
         boolean onlyInserts,
-        boolean isOfEntity,
+        boolean isGenerated,
         Optional<String> method,
         Function<Token, Optional<BoundValue>> bound) {
 
     /** Returns nothing for other writes, and for those that a migration makes once. */
     public static Optional<SeenUpdate> of(
-            ParsedScript.Step step, Write write, TableName table, SqlOrigin origin, EpochBindings bindings) {
+            ParsedScript.Step step, Write write, Optional<TableName> table, SqlOrigin origin, EpochBindings bindings) {
         boolean isTopLevel = write.writeScope().kind() == WriteScope.Kind.SCRIPT;
         List<Assignment> changes = assignments(write);
         List<Assignment> assignments = changes.isEmpty() ? inserted(write) : changes;
-        if (assignments.isEmpty() || (isTopLevel && !origin.canBindEpoch(step.hasParameters()))) {
+        if ((assignments.isEmpty() && !(write instanceof Write.Delete))
+                || (isTopLevel && !origin.canBindEpoch(step.hasParameters()))) {
             return Optional.empty();
         }
-        Wording wording = origin.wording(table);
+
         return Optional.of(new SeenUpdate(
-                wording.table(table),
+                table.map(name -> origin.wording(name)
+                        .mappedTable()
+                        .or(() -> Target.tableOf(write).filter(name::matches))
+                        .orElse(name)),
                 step.script().path(),
                 ParsedScript.start(write.at()),
                 isTopLevel ? step.statement().tokens() : write.at(),
                 assignments,
-                changes.isEmpty(),
-                wording.mappedTable().isPresent(),
+                changes.isEmpty() && write instanceof Write.Insert,
+                origin.context().generated(),
                 origin instanceof SqlOrigin.Code code
                         ? code.java().method().map(JavaPlace.InterfaceMethod::name)
                         : Optional.empty(),
                 token -> bindings.value(token, origin.context())));
-    }
-
-    public boolean returnsRow() {
-        return statement.hasAny("RETURNING");
     }
 
     private static List<Assignment> inserted(Write write) {

@@ -4,11 +4,23 @@ import dev.fencing.driver.Progress;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.Program;
-import dev.fencing.report.Lines;
+import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.report.SurveyedJobTable;
+import dev.fencing.report.SurveyedJobTable.Verdict;
+import dev.fencing.rule.JobStep;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.JobTableInference;
+import dev.fencing.rule.context.ProtocolSteps;
+import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.context.SeenUpdate;
+import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.survey.InferredTable;
+import dev.fencing.rule.survey.InferredTable.Role;
+import dev.fencing.rule.survey.JobTableSearch;
+import dev.fencing.rule.survey.RowStatement;
+import dev.fencing.schema.Column;
+import dev.fencing.schema.Schema;
+import dev.fencing.schema.SchemaChange;
+import dev.fencing.schema.Table;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
@@ -18,76 +30,177 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the job tables among the updates of a program, and judges their statements as if they were declared. */
+/** Finds the job tables of a program, and judges their statements as if they were declared. */
 public final class JobTableSurvey {
-
-    private static final Map<Rule, String> FAULTS = Map.of(
-            Rule.UnfencedAcknowledgement, "a stale worker could still run",
-            Rule.UnfencedClaim, "does not fence an earlier worker out",
-            Rule.RevivedJob, "can run a finished job again");
+    /** The other rules need the annotations that the user has yet to write. */
+    private static final Set<Rule> FAULTS = Set.of(Rule.UnfencedAcknowledgement, Rule.UnfencedClaim);
 
     private final Build build;
     private final Program program;
     private final Declarations declared;
-    private final Map<String, Map<String, SeenUpdate>> updates = new TreeMap<>();
+    private final List<LoadedModule> group;
+    private final ProtocolView view;
+    private final Map<String, SeenUpdate> updates = new LinkedHashMap<>();
+
+    /** The job tables, and the places of the likely claims whose table's name is computed. */
+    public record Result(List<SurveyedJobTable> tables, List<String> computed) {}
+
+    private record Fault(String table, String path, int line, Rule rule) {}
 
     /** Call it before the survey replaces the program's declarations. */
     public JobTableSurvey(Build build, Program program) {
         this.build = build;
         this.program = program;
         this.declared = build.declarations(program);
+        this.group = build.inGroup(program.tableGroup());
+        this.view = new ProtocolView(program, group);
     }
 
     /** Adds an update. The check may meet the same one several times. */
     public void add(SeenUpdate update) {
-        updates.computeIfAbsent(update.table(), table -> new LinkedHashMap<>())
-                .putIfAbsent(update.path() + update.start() + update.statement().asWritten(), update);
+        updates.putIfAbsent(
+                update.table()
+                        + update.path()
+                        + update.start()
+                        + update.statement().asWritten(),
+                update);
     }
 
-    /** Returns the job tables. This checks the program again, so read the results of the first check before. */
-    public List<SurveyedJobTable> tables(LocalDate today, Progress progress) {
+    /** This can check the program again, so read the results of the first check before. */
+    public Result find(List<Schema> schemas, LocalDate today, Progress progress) {
+        Map<String, String> queries = group.stream()
+                .flatMap(each -> each.inputs().statements().stream())
+                .filter(MapperStatement::selects)
+                .collect(Collectors.toMap(
+                        MapperStatement::method,
+                        each -> each.variants().get(0).text().text(),
+                        (one, other) -> one));
+        JobTableSearch.Result found = program.sources()
+                .jobTables(new JobTableSearch(List.copyOf(updates.values()), queries, table -> key(table, schemas)));
         List<SurveyedJobTable> tables = new ArrayList<>();
-        declared.claims().forEach(table -> tables.add(new SurveyedJobTable(table, true, true, List.of(), List.of())));
-        List<JobTableInference.Inferred> inferred = new ArrayList<>();
-        updates.forEach((table, own) -> {
-            if (declared.claim(TableName.of(table)).isEmpty()) {
-                Map<String, String> columns = program.sources().columnsOf(table);
-                JobTableInference.of(List.copyOf(own.values()), name -> columns.getOrDefault(name, name))
-                        .ifPresent(inferred::add);
-            }
-        });
-        if (inferred.isEmpty()) {
-            return tables;
+        for (ClaimTable table : declared.claims()) {
+            tables.add(SurveyedJobTable.declared(
+                    table,
+                    found.tables().stream()
+                            .map(JobTableSearch.Table::inferred)
+                            .filter(each -> table.name().matches(each.table().name()))
+                            .flatMap(each -> each.workers().stream())
+                            .collect(Collectors.toSet())));
         }
-        build.declare(
-                program,
-                new Declarations(
-                        List.of(),
-                        inferred.stream().map(JobTableInference.Inferred::table).toList()));
-        Map<LoadedModule, ProgramCheck.Found> results = new ProgramCheck(build, program, today, progress).run();
-        for (JobTableInference.Inferred each : inferred) {
-            List<String> claims = program.sources().claimMethods(each.claims(), each.ofHolder());
-            tables.add(
-                    new SurveyedJobTable(each.table(), false, each.hasToken(), claims, faults(each.table(), results)));
+        List<JobTableSearch.Table> undeclared = found.tables().stream()
+                .filter(each -> declared.claim(each.inferred().table().name()).isEmpty())
+                .toList();
+        // Without a token the check rejects every statement, which says nothing new.
+        List<Fault> faults = check(
+                undeclared.stream()
+                        .map(JobTableSearch.Table::inferred)
+                        .filter(each -> each.hasToken() && each.takeover() == InferredTable.Takeover.BY_AGE)
+                        .map(InferredTable::table)
+                        .toList(),
+                today,
+                progress);
+        for (JobTableSearch.Table each : undeclared) {
+            InferredTable table = each.inferred();
+            tables.add(new SurveyedJobTable(
+                    table.table(),
+                    false,
+                    table.hasToken(),
+                    table.takeover(),
+                    each.claimMethods(),
+                    table.steps().stream()
+                            .map(step -> judged(table, step, faults))
+                            .toList(),
+                    table.workers()));
         }
-        return tables;
+        return new Result(
+                tables,
+                found.computed().stream()
+                        .map(RowStatement::source)
+                        .map(each -> each.path() + ":" + view.line(each.path(), each.start())
+                                + (each.method().isEmpty() ? "" : " in " + each.method()))
+                        .distinct()
+                        .toList());
     }
 
-    /** The other rules need the annotations that the user has yet to write. */
-    private static List<String> faults(ClaimTable table, Map<LoadedModule, ProgramCheck.Found> results) {
-        List<String> faults = new ArrayList<>();
-        results.forEach((module, found) -> found.result().findings().stream()
-                .filter(each -> FAULTS.containsKey(each.rule())
-                        && each.table().equals(Optional.of(table.name().toString())))
-                .forEach(each -> faults.add(FAULTS.get(each.rule()) + ": " + each.path()
-                        + Optional.ofNullable(module.inputs().texts().get(each.path()))
-                                .map(text -> ":" + Lines.of(text).line(each.start()))
-                                .orElse("")
-                        + each.statement()
-                                .map(sql -> " " + sql.text().replaceFirst("(?s)^(.{80}).+", "$1…"))
-                                .orElse(""))));
-        return faults.stream().distinct().toList();
+    private List<Fault> check(List<ClaimTable> tables, LocalDate today, Progress progress) {
+        if (tables.isEmpty()) {
+            return List.of();
+        }
+        build.declare(program, new Declarations(List.of(), tables));
+        Protocols protocols = new Protocols(build.declarations(program), false);
+        List<Fault> faults = new ArrayList<>();
+        new ProgramCheck(build, program, today, progress)
+                .run(protocols).values().stream()
+                        .flatMap(each -> each.result().findings().stream())
+                        .filter(each -> FAULTS.contains(each.rule()))
+                        .forEach(each -> faults.add(new Fault(
+                                each.table().orElse(""),
+                                each.path(),
+                                view.line(each.path(), each.start()),
+                                each.rule())));
+        // A second pass would only word what the protocols now know.
+        protocols.settle();
+        tables.forEach(table -> ProtocolSteps.faults(protocols, table)
+                .forEach((at, rule) -> faults.add(new Fault(table.name().toString(), at.path(), at.line(), rule))));
+        return faults;
+    }
+
+    private SurveyedJobTable.Judged judged(InferredTable table, InferredTable.Step step, List<Fault> faults) {
+        RowStatement.Source source = step.statement().source();
+        String name = table.table().name().toString();
+        int line = view.line(source.path(), source.start());
+        Set<Rule> rules = faults.stream()
+                .filter(each ->
+                        each.path().equals(source.path()) && each.table().equals(name) && each.line() == line)
+                .map(Fault::rule)
+                .collect(Collectors.toSet());
+        return new SurveyedJobTable.Judged(
+                new JobStep(name, source.path(), line, step.role().label(), step.from(), step.to()),
+                source.method(),
+                source.text(),
+                verdict(step.role(), rules));
+    }
+
+    private static Verdict verdict(Role role, Set<Rule> broken) {
+        if (broken.contains(Rule.RevivedJob)) {
+            return Verdict.REVIVES;
+        }
+        return switch (role) {
+            case STALE -> Verdict.STALE;
+            case WITH_NAME -> Verdict.ONLY_NAME;
+            case UNPROVED -> Verdict.UNPROVED;
+            case REQUEST -> broken.isEmpty() ? Verdict.NONE : Verdict.OF_REQUEST;
+            case REAPER -> broken.isEmpty() ? Verdict.NONE : Verdict.OF_REAPER;
+            case SCRIPT -> broken.isEmpty() ? Verdict.NONE : Verdict.OF_SCRIPT;
+            case OTHER, ENQUEUE -> broken.isEmpty() ? Verdict.NONE : Verdict.OF_OTHER;
+            case CLAIM, WITH_TOKEN, WORKER -> broken.isEmpty() ? Verdict.NONE : Verdict.UNPROVED;
+        };
+    }
+
+    /** Many projects create their tables in scripts that no migration tool runs. */
+    private Optional<List<String>> key(TableName table, List<Schema> schemas) {
+        Pattern named = Pattern.compile(table.name(), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
+        Stream<List<Column>> ofScripts = group.stream()
+                .flatMap(each -> each.inputs().scripts().stream())
+                .filter(each -> named.matcher(each.text().chars()).find())
+                .flatMap(each -> ParsedScript.of(each, 0).schemaSteps().stream())
+                .flatMap(step -> step.changes().stream())
+                .flatMap(change -> change instanceof SchemaChange.CreateTable create && table.matches(create.table())
+                        ? Stream.of(create.columns())
+                        : Stream.empty());
+        return Stream.concat(
+                        schemas.stream()
+                                .flatMap(each -> each.tables(table).stream())
+                                .map(Table::columns),
+                        ofScripts)
+                .map(columns ->
+                        columns.stream().filter(Column::inKey).map(Column::name).toList())
+                .filter(key -> !key.isEmpty())
+                .findFirst();
     }
 }

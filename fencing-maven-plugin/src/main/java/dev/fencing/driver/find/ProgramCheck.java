@@ -14,8 +14,10 @@ import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.JobStep;
 import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.context.ProtocolSteps;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.schema.Schema;
@@ -55,6 +57,7 @@ public final class ProgramCheck {
     private final Declarations declarations;
     private final LocalDate today;
     private final Progress progress;
+    private Optional<Protocols> last = Optional.empty();
     private final Map<LoadedModule, Schema> schemas = new HashMap<>();
 
     public ProgramCheck(Build build, Program program, LocalDate today, Progress progress) {
@@ -99,6 +102,7 @@ public final class ProgramCheck {
 
     /** Makes one pass over a program, whose statements belong to protocols that the caller settles. */
     public Map<LoadedModule, Found> run(Protocols protocols) {
+        last = Optional.of(protocols);
         FenceChecker checker = InternalAccess.withCounters(new FenceChecker(declarations, today), counters());
         progress.now("reading the schema from migrations");
         for (LoadedModule module : program.judged()) {
@@ -119,6 +123,15 @@ public final class ProgramCheck {
                             .forEach(each -> protocols.addIfUnread(each.rule(), each.table(), each.path())));
         }
         return found;
+    }
+
+    /** Returns the statements of the claim tables that the last run has seen in a module. */
+    public List<JobStep> steps(LoadedModule module) {
+        return last.stream()
+                .flatMap(protocols ->
+                        declarations.claims().stream().flatMap(table -> ProtocolSteps.of(protocols, table).stream()))
+                .filter(step -> module.inputs().texts().containsKey(step.path()))
+                .toList();
     }
 
     /** A module's migrations may change the counter that another module's claims use. */

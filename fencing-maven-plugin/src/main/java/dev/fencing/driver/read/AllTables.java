@@ -69,7 +69,14 @@ public final class AllTables {
         }
         // A table that the code still writes may be created in another way.
         names.removeAll(dropped);
-        names.addAll(inCode);
+        // In JPQL, UPDATE LabelJob names an entity, and must not hide its table label_job.
+        Set<String> mapped = program.sources()
+                .mappedTables()
+                .map(TableName::name)
+                .filter(name -> name.contains("_"))
+                .map(name -> name.replace("_", ""))
+                .collect(Collectors.toSet());
+        inCode.stream().filter(name -> !mapped.contains(name)).forEach(names::add);
         // Of an entity's possible names, take the one in the SQL, or else the one in snake case.
         Set<String> known =
                 names.stream().map(name -> name.replace("_", "")).collect(Collectors.toCollection(HashSet::new));
@@ -79,6 +86,7 @@ public final class AllTables {
                 .sorted(Comparator.comparing(String::length).reversed())
                 .filter(name -> known.add(name.replace("_", "")))
                 .forEach(names::add);
+        names.addAll(inCode);
         // Without any table, the check would not read the code, and find no job.
         names.add(LeaseTable.DEFAULT_NAME);
         return new Declarations(

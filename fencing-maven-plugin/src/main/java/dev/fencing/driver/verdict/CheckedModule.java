@@ -85,6 +85,7 @@ public record CheckedModule(
                 report.sites(),
                 report.coverage(),
                 report.entryPoints(),
+                report.steps(),
                 Baseline.empty());
     }
 

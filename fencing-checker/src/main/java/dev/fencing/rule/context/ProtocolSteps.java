@@ -1,0 +1,89 @@
+package dev.fencing.rule.context;
+
+import dev.fencing.proof.claim.Move;
+import dev.fencing.proof.claim.Protocol;
+import dev.fencing.rule.JobStep;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.ClaimTable;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Describes the statements of the declared claim tables for the reports. */
+public final class ProtocolSteps {
+    private ProtocolSteps() {}
+
+    public static List<JobStep> of(Protocols protocols, ClaimTable table) {
+        return protocols.statementsOf(table.name()).entrySet().stream()
+                .sorted(Comparator.comparing(each -> each.getValue().get(0).role()))
+                .map(each -> step(protocols, table, each.getKey(), each.getValue()))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the statements that do not fit the others of their table, each with the rule that it breaks. */
+    public static Map<Protocols.Statement, Rule> faults(Protocols protocols, ClaimTable table) {
+        Map<Protocols.Statement, Rule> found = new LinkedHashMap<>();
+        protocols
+                .statementsOf(table.name())
+                .forEach((at, moves) -> moves.forEach(move -> protocols
+                        .of(table.name())
+                        .flatMap(each -> each.faultOf(move))
+                        .ifPresent(fault -> {
+                            boolean revives = (move.role() == Move.Role.CLAIM || move.role() == Move.Role.OTHER)
+                                    && fault.order().get(0).orElseThrow().role() == Move.Role.CLAIM;
+                            found.put(at, revives ? Rule.RevivedJob : Rule.UnfencedAcknowledgement);
+                        })));
+        return found;
+    }
+
+    private static JobStep step(Protocols protocols, ClaimTable table, Protocols.Statement at, List<Move> moves) {
+        Move first = moves.get(0);
+        Optional<Protocol> protocol = protocols.of(table.name());
+        List<String> held = table.hasStatus()
+                ? table.claimedStatuses().stream()
+                        .map(each -> protocol.map(known -> known.spelling(each)).orElse(each))
+                        .toList()
+                : List.of(JobStep.HELD);
+        List<String> from = first.needsHeldJob() || first.role() == Move.Role.HOLDER || first.role() == Move.Role.CHECK
+                ? held
+                : List.of(JobStep.ANY);
+        if (first.role() == Move.Role.CLAIM && !first.needsHeldJob()) {
+            List<String> waiting = protocol.stream()
+                    .flatMap(known -> at.literals().stream().filter(known::claimsFrom))
+                    .distinct()
+                    .toList();
+            from = waiting.isEmpty() ? List.of(JobStep.FREE) : waiting;
+        }
+        String role = switch (first.role()) {
+            case CLAIM -> "claim";
+            case HOLDER -> "worker";
+            case CHECK -> "check";
+            case OTHER, OVERRULE, UNFENCED -> "other";
+        };
+        return new JobStep(
+                table.name().toString(),
+                at.path(),
+                at.line(),
+                role,
+                from,
+                moves.stream()
+                        .flatMap(move -> after(move, table, held))
+                        .distinct()
+                        .toList());
+    }
+
+    private static Stream<String> after(Move move, ClaimTable table, List<String> held) {
+        if (move.deletes()) {
+            return Stream.of(JobStep.NO_ROW);
+        } else if (!move.status().isEmpty()) {
+            return Stream.of(move.status());
+        } else if (move.role() == Move.Role.CLAIM) {
+            return held.stream();
+        }
+        return move.endsClaim() ? Stream.of(table.hasStatus() ? JobStep.ANY : JobStep.FREE) : Stream.empty();
+    }
+}

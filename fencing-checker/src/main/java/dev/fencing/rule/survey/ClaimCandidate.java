@@ -1,0 +1,231 @@
+package dev.fencing.rule.survey;
+
+import dev.fencing.table.ClaimTable;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One reading of a table: a statement claims a row, by storing a held status, a lease or both.
+ *
+ * @param status the column, or {@link ClaimTable#NONE}
+ * @param lease the column, or {@link ClaimTable#NONE}
+ */
+record ClaimCandidate(TableStatements table, RowStatement claim, String status, String lease) {
+
+    boolean hasStatus() {
+        return !status.equals(ClaimTable.NONE);
+    }
+
+    boolean hasLease() {
+        return !lease.equals(ClaimTable.NONE);
+    }
+
+    List<String> held() {
+        return claim.value(status).constants();
+    }
+
+    /** Whether a row is taken, and then ended by its holder or taken over. */
+    boolean isPlausible() {
+        if (!hasLease()) {
+            return claim.changesRow() && ((hasStatus() && startsWork()) || leasesToHolder());
+        } else if ((!hasStatus() && !claim.fills(lease)) || takeovers().isEmpty() || isOfHolder()) {
+            return false;
+        }
+        boolean isNamed = ColumnNames.LEASE.test(lease);
+        if (!hasStatus()) {
+            boolean hasHolder = claim.assigned()
+                    .filter(ColumnNames.HOLDER)
+                    .anyMatch(column -> claim.fills(column)
+                            && (isNamed
+                                    || claim.testsAge(lease)
+                                    || ends().findAny().isPresent()));
+            if (claim.kind() == RowStatement.Kind.INSERT) {
+                return (isNamed || hasHolder || !table.order().jobs(claim).isEmpty()) && isEnded();
+            }
+            // A login also tests and sets locked_until, but in a request, and for no holder.
+            boolean isOfLogin =
+                    table.order().jobs(claim).isEmpty() && table.order().isOfRequest(claim);
+            boolean storesTime =
+                    claim.stores(lease, StoredValue.Kind.NOW) || claim.stores(lease, StoredValue.Kind.LATER);
+            return takesFreeLease()
+                    && !leavesExpiringStatus()
+                    && (hasHolder || isEndedWithToken() || (!isOfLogin && (isNamed || (storesTime && isEnded()))));
+        }
+        return isEnded()
+                || (claim.changesRow()
+                        && claim.fills(lease)
+                        && (isEndedWithToken()
+                                || (takesFreeLease() && claim.accepted(status).containsAll(held()))
+                                || (isNamed
+                                        && (!lease.contains("lock")
+                                                || (takesWaiting()
+                                                        && !table.order()
+                                                                .jobs(claim)
+                                                                .isEmpty())))));
+    }
+
+    /** Counts the signs of a claim. A retry also stores a status and a time that another statement waits for. */
+    long evidence() {
+        return Stream.of(
+                        hasStatus(),
+                        !hasLease()
+                                && claim.assigned().anyMatch(column -> claim.stores(column, StoredValue.Kind.LATER)),
+                        claim.fills(lease),
+                        takesWaiting(),
+                        takesFreeLease(),
+                        isEnded(),
+                        isEndedWithToken(),
+                        ColumnNames.LEASE.test(lease),
+                        takeovers().stream()
+                                .anyMatch(each ->
+                                        hasStatus() && each.accepted(status).equals(held())),
+                        ends().anyMatch(each -> each.stores(lease, StoredValue.Kind.NULL)),
+                        ends().anyMatch(each ->
+                                hasStatus() && each.accepted(status).equals(held())))
+                .filter(sign -> sign)
+                .count();
+    }
+
+    /** Returns the statements that free or take a held row by its age, and the queries that choose one for that. */
+    List<RowStatement> takeovers() {
+        return table.all().stream()
+                .filter(each -> each.testsAge(lease)
+                        && (each.mayFind(status, held()) || each.tests(lease, ColumnTest.Kind.ALTERNATIVE)))
+                // Many rows are inserted with a deadline, and Java compares times for many reasons.
+                .filter(each -> (claim.changesRow()
+                                && (each.tests(lease, ColumnTest.Kind.LESS)
+                                        || each.equals(claim)
+                                        || ColumnNames.LEASE.test(lease)))
+                        || (claim.changesRow() ? each.mentioned(status) : each.accepted(status)).containsAll(held()))
+                // Purging finished jobs frees none.
+                .filter(each -> each.kind() != RowStatement.Kind.DELETE || !hasStatus() || !claim.changesRow())
+                // A trigger or the ORM can set updated_at, but then the reaper must ask for the held status.
+                .filter(each -> claim.fills(lease)
+                        || (!claim.assigns(lease) && each.mentioned(status).containsAll(held())))
+                .filter(each -> each.isQuery()
+                        ? table.changes().stream()
+                                .anyMatch(write -> changesClaim(write)
+                                        && table.choosing(write).contains(each))
+                        : changesClaim(each))
+                .toList();
+    }
+
+    /** Without a takeover, only background work or an epoch tells a job from any other row with a status. */
+    private boolean startsWork() {
+        List<RowStatement> ends = ends().filter(each ->
+                        !claim.accepted(status).containsAll(each.value(status).constants())
+                                || each.value(status).constants().isEmpty())
+                .toList();
+        if (ends.isEmpty()
+                || table.all().stream()
+                        .anyMatch(each -> each.kind() == RowStatement.Kind.INSERT
+                                && each.value(status).constants().equals(held()))) {
+            return false;
+        }
+        boolean isProtocol = waits(claim)
+                && ends.stream().anyMatch(each -> each.accepted(status).equals(held()));
+        if (isProtocol && isEndedWithToken()) {
+            return true;
+        }
+        // A poll asks for any waiting row, and not for those of one customer or order.
+        return !table.order().jobs(claim).isEmpty()
+                && (isProtocol
+                        || table.withChoosing(claim)
+                                .anyMatch(each -> waits(each)
+                                        && (each.isQuery() || each.skipsLocked())
+                                        && each.tested().noneMatch(each::isGiven)))
+                && ends.stream().anyMatch(each -> table.order().followsWithoutFailure(each, List.of(claim), List.of()));
+    }
+
+    /**
+     * Whether it stores an expiry and a holder that another statement compares or clears. The takeover may be out of
+     * view.
+     */
+    private boolean leasesToHolder() {
+        return claim.assigned()
+                        .anyMatch(column -> ColumnNames.LEASE.test(column)
+                                && ColumnNames.EXPIRY.test(column)
+                                && claim.fills(column))
+                && claim.assigned()
+                        .filter(ColumnNames.HOLDER.or(ColumnNames.TICKET))
+                        .anyMatch(column -> claim.fills(column)
+                                && !claim.compares(column)
+                                && table.changes().stream()
+                                        .anyMatch(each ->
+                                                each.compares(column) || each.stores(column, StoredValue.Kind.NULL)));
+    }
+
+    private boolean waits(RowStatement statement) {
+        return !statement.accepted(status).isEmpty()
+                && !statement.accepted(status).containsAll(held());
+    }
+
+    /** A reaper may also touch the lease, but it moves the row out of the statuses that expire. */
+    private boolean leavesExpiringStatus() {
+        return takeovers().stream()
+                .anyMatch(each -> each.tested()
+                        .anyMatch(column -> claim.stores(column, StoredValue.Kind.CONSTANT)
+                                && !each.mayFind(column, claim.value(column).constants())));
+    }
+
+    boolean takesWaiting() {
+        return hasStatus()
+                && table.withChoosing(claim)
+                        .flatMap(each -> each.mentioned(status).stream())
+                        .anyMatch(each -> !held().contains(each));
+    }
+
+    boolean takesFreeLease() {
+        return claim.fills(lease)
+                && table.withChoosing(claim)
+                        .anyMatch(each -> each.testsAge(lease)
+                                || each.tests(lease, ColumnTest.Kind.IS_NULL)
+                                || claim.assigned()
+                                        .anyMatch(column ->
+                                                each.tests(column, ColumnTest.Kind.IS_NULL) && claim.fills(column)));
+    }
+
+    /** A renewal or release compares what a claim has stored, and does not store it again. */
+    boolean isOfHolder() {
+        return claim.tested()
+                .anyMatch(column -> !column.equals(status)
+                        && claim.tests(column, ColumnTest.Kind.EQUALS)
+                        && !claim.fills(column)
+                        && table.isMark(column)
+                        && claim.compares(column)
+                        && table.changes().stream()
+                                .anyMatch(
+                                        other -> other.fills(column) && other.fills(lease) && !other.compares(column)));
+    }
+
+    /** Returns the statements that can end the claim before it expires. */
+    Stream<RowStatement> ends() {
+        return table.changes().stream()
+                .filter(each -> !each.equals(claim)
+                        && changesClaim(each)
+                        && !each.tests(lease, ColumnTest.Kind.LESS)
+                        && each.mayFind(status, held()))
+                .filter(each -> !hasStatus()
+                        || each.kind() == RowStatement.Kind.DELETE
+                        || (each.assigns(status)
+                                && !each.value(status).constants().equals(held())));
+    }
+
+    boolean isEnded() {
+        List<RowStatement> others = takeovers();
+        return ends().anyMatch(each -> table.order().followsWithoutFailure(each, List.of(claim), others));
+    }
+
+    private boolean isEndedWithToken() {
+        return claim.assigned()
+                .filter(column -> !column.equals(status) && table.isMark(column) && !claim.compares(column))
+                .anyMatch(column -> ends().anyMatch(each -> each.compares(column) && !each.fills(column))
+                        && (claim.stores(column, StoredValue.Kind.INCREMENT)
+                                || (hasLease() && claim.stores(column, StoredValue.Kind.RANDOM))
+                                || (ColumnNames.LEASE.test(column) && claim.fills(column))));
+    }
+
+    private boolean changesClaim(RowStatement write) {
+        return write.kind() == RowStatement.Kind.DELETE || write.assigns(status) || write.assigns(lease);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.fencing.rule.survey;
+
+import dev.fencing.table.ClaimTable;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * A job table that the survey has recognised. If it has no epoch or ticket, its declaration names a column to add.
+ *
+ * @param workers the jobs that claim its rows, or work on a claimed one
+ */
+public record InferredTable(
+        ClaimTable table, boolean hasToken, Takeover takeover, List<Step> steps, Set<String> workers) {
+    /** Whether a worker can lose its job. */
+    public enum Takeover {
+        BY_AGE,
+        NOT_FOUND,
+        ROW_STAYS_LOCKED
+    }
+
+    /** Who runs a statement, and what it compares. */
+    public enum Role {
+        ENQUEUE,
+        CLAIM,
+        WITH_TOKEN,
+        WITH_NAME,
+        STALE,
+        UNPROVED,
+        WORKER,
+        REAPER,
+        REQUEST,
+        SCRIPT,
+        OTHER;
+
+        public boolean isOfWorker() {
+            return compareTo(CLAIM) > 0 && compareTo(WORKER) <= 0;
+        }
+
+        public String label() {
+            return (isOfWorker() ? WORKER : this).name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** A statement, with the states in which it finds a row, and those in which it leaves it. */
+    public record Step(RowStatement statement, Role role, List<String> from, List<String> to) {}
+
+    public List<RowStatement> statements(Predicate<Role> wanted) {
+        return steps.stream()
+                .filter(each -> wanted.test(each.role()))
+                .map(Step::statement)
+                .toList();
+    }
+}

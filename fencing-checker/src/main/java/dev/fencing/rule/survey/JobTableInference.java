@@ -1,0 +1,226 @@
+package dev.fencing.rule.survey;
+
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.TableName;
+import dev.fencing.table.TableOptions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Recognises a table of jobs or locks by its moves. Code takes a waiting row into a held state, and later ends it. Some
+ * statement frees or takes a held row by its age, and the column that it compares is the lease.
+ */
+public final class JobTableInference {
+    private final TableStatements table;
+    private final ClaimCandidate best;
+    private final RowStatement claim;
+
+    private JobTableInference(ClaimCandidate best) {
+        this.table = best.table();
+        this.best = best;
+        this.claim = best.claim();
+    }
+
+    /** @param key gives the primary key, which is empty if it is unknown */
+    public static Optional<InferredTable> of(TableName name, TableStatements table, Supplier<List<String>> key) {
+        List<String> leases = withNone(table.aged().stream());
+        Set<String> tested = table.all().stream().flatMap(RowStatement::tested).collect(Collectors.toSet());
+        List<ClaimCandidate> candidates = table.all().stream()
+                .filter(each -> each.changesRow() || leases.size() > 1)
+                .flatMap(write -> withNone(write.assigned()
+                                .filter(column -> tested.contains(column)
+                                        && !leases.contains(column)
+                                        && write.value(column).constants().size() == 1))
+                        .stream()
+                        .flatMap(status ->
+                                leases.stream().map(lease -> new ClaimCandidate(table, write, status, lease))))
+                .filter(ClaimCandidate::isPlausible)
+                .toList();
+        return candidates.stream()
+                .filter(each -> !continuesAnother(each, candidates))
+                .max(Comparator.comparing((ClaimCandidate each) -> each.claim().changesRow())
+                        .thenComparing(ClaimCandidate::hasLease)
+                        .thenComparingLong(ClaimCandidate::evidence))
+                .map(best -> new JobTableInference(best).inferred(name, key.get()));
+    }
+
+    /**
+     * Returns the likely claims among statements whose table's name is computed, and whose queries are therefore
+     * unknown.
+     */
+    public static List<RowStatement> claimsAmong(List<RowStatement> statements) {
+        return statements.stream()
+                .filter(each -> each.changesRow()
+                                && each.assigned()
+                                        .anyMatch(column -> (ColumnNames.LEASE.test(column)
+                                                        || statements.stream()
+                                                                .anyMatch(other ->
+                                                                        other.kind() == RowStatement.Kind.UPDATE
+                                                                                && other.testsAge(column)))
+                                                && each.fills(column)
+                                                && !each.stores(column, StoredValue.Kind.INCREMENT))
+                        || (each.changesRow() && each.skipsLocked()))
+                .toList();
+    }
+
+    private static List<String> withNone(Stream<String> columns) {
+        return Stream.concat(columns, Stream.of(ClaimTable.NONE)).toList();
+    }
+
+    /** What a worker does after its claim, such as a retry, is no claim. */
+    private static boolean continuesAnother(ClaimCandidate one, List<ClaimCandidate> all) {
+        // A retry stores when it is due. If a row is chosen by any other time, the statement before is its reaper.
+        boolean mayBeRetry = !one.hasLease()
+                || (one.claim().fills(one.lease()) && !one.claim().stores(one.lease(), StoredValue.Kind.NOW));
+        return all.stream()
+                .anyMatch(other -> (mayBeRetry || other.hasLease())
+                        && other.claim().changesRow()
+                        && !other.claim().equals(one.claim())
+                        && !one.takeovers().contains(one.claim())
+                        && other.evidence() >= one.evidence()
+                        && one.table().order().follows(one.claim(), List.of(other.claim()), List.of())
+                        && !one.table().order().follows(other.claim(), List.of(one.claim()), List.of()));
+    }
+
+    private InferredTable inferred(TableName name, List<String> key) {
+        List<String> marks = claim.assigned()
+                .filter(column -> !key.contains(column)
+                        && !column.equals(best.lease())
+                        && !column.equals(best.status())
+                        && !claim.stores(column, StoredValue.Kind.NULL))
+                .toList();
+        Optional<String> token = marks.stream()
+                .filter(this::isToken)
+                .max(Comparator.comparing(this::staysDuringClaim)
+                        .thenComparingLong(this::comparisons)
+                        .thenComparing(ColumnNames.LEASE::test));
+        Optional<String> holder = marks.stream()
+                .filter(column -> !token.equals(Optional.of(column)))
+                .filter(column -> ColumnNames.HOLDER.test(column)
+                        || ((claim.changesRow() || !key.isEmpty())
+                                && staysDuringClaim(column)
+                                && !isToken(column)
+                                && claim.stores(column, StoredValue.Kind.UNKNOWN)))
+                .max(Comparator.comparing(ColumnNames.HOLDER::test));
+        String lease = best.hasLease()
+                ? best.lease()
+                : marks.stream()
+                        .filter(column -> claim.stores(column, StoredValue.Kind.LATER)
+                                || ColumnNames.LEASE.and(ColumnNames.EXPIRY).test(column))
+                        .findFirst()
+                        .orElse(ClaimTable.NONE);
+        boolean isHeartbeat = best.hasLease()
+                && !claim.stores(lease, StoredValue.Kind.LATER)
+                && (claim.stores(lease, StoredValue.Kind.NOW) || !ColumnNames.EXPIRY.test(lease));
+        List<RowStatement> claims =
+                table.all().stream().filter(each -> claims(each, key)).toList();
+        return new StatementRoles(
+                        best,
+                        claims,
+                        new ClaimTable(
+                                name,
+                                token.orElse(TableOptions.CLAIM_EPOCH_COLUMN),
+                                best.status(),
+                                held(),
+                                lease,
+                                key,
+                                holder,
+                                isHeartbeat ? ClaimTable.LeaseKind.HEARTBEAT : ClaimTable.LeaseKind.UNKNOWN,
+                                token.filter(this::isTicket).isPresent()),
+                        token.isPresent())
+                .table();
+    }
+
+    /** Whether a statement makes the same move as the best claim. */
+    private boolean claims(RowStatement other, List<String> key) {
+        ClaimCandidate same = new ClaimCandidate(table, other, best.status(), best.lease());
+        if (other.equals(claim)) {
+            return true;
+        } else if (releases(other)) {
+            return false;
+        } else if (other.isQuery() || !same.held().equals(best.held())) {
+            return other.changesRow()
+                    && other.fills(best.lease())
+                    && other.tests(best.lease(), ColumnTest.Kind.LESS)
+                    && !other.assigns(best.status())
+                    && !same.isOfHolder();
+        } else if (other.kind() == RowStatement.Kind.INSERT) {
+            // The first claim of a lock stores all that a takeover does. An enqueued job has no holder yet.
+            return best.hasStatus()
+                    || (other.fills(best.lease())
+                            && claim.assigned()
+                                    .filter(column ->
+                                            !key.contains(column) && claim.stores(column, StoredValue.Kind.UNKNOWN))
+                                    .allMatch(other::fills));
+        }
+        // A renewal leaves the holder as it is.
+        return !same.isOfHolder()
+                && claim.assigned().filter(ColumnNames.HOLDER).allMatch(other::assigns)
+                && (other.fills(best.lease()) || !claim.fills(best.lease()))
+                && (same.takesWaiting()
+                        || same.takesFreeLease()
+                        || (best.hasStatus()
+                                && best.hasLease()
+                                && other.accepted(best.status()).isEmpty()
+                                && !table.order().follows(other, List.of(claim), List.of())));
+    }
+
+    /** A job is also held in the statuses to which its worker moves it, if a reaper waits for its lease there. */
+    private List<String> held() {
+        String status = best.status();
+        Stream<String> later = best.takeovers().stream()
+                .flatMap(each -> each.accepted(status).stream())
+                .filter(each -> table.changes().stream()
+                        .anyMatch(move ->
+                                move.value(status).constants().contains(each) && !releases(move) && isAfterClaim(move)))
+                .filter(each -> table.changes().stream()
+                        .anyMatch(move -> move.accepted(status).contains(each)
+                                && !move.testsAge(best.lease())
+                                && isAfterClaim(move)))
+                .filter(each -> !claim.accepted(status).contains(each));
+        return Stream.concat(best.held().stream(), later).distinct().toList();
+    }
+
+    private boolean isAfterClaim(RowStatement move) {
+        return !move.equals(claim) && table.order().follows(move, List.of(claim), List.of());
+    }
+
+    private boolean releases(RowStatement move) {
+        return claim.assigned().anyMatch(column -> move.stores(column, StoredValue.Kind.NULL) && claim.fills(column));
+    }
+
+    /** A version that each write raises identifies no claim, if a ticket beside it does. */
+    private boolean staysDuringClaim(String column) {
+        return table.changes().stream().anyMatch(each -> each.compares(column) && !each.fills(column));
+    }
+
+    private boolean isToken(String column) {
+        boolean isNamed = ColumnNames.EPOCH.or(ColumnNames.TICKET).test(column);
+        // Many tables count their attempts, and reset that count. It is an epoch only if a statement compares it.
+        boolean isUsed = comparisons(column) > 0
+                || (isNamed && ColumnNames.LEASE.test(column))
+                || column.matches(".*(epoch|fenc).*");
+        return switch (claim.value(column).kind()) {
+            case RANDOM -> isUsed || isNamed || ColumnNames.HOLDER.test(column);
+            case INCREMENT -> isUsed;
+            case UNKNOWN -> isUsed && isNamed;
+            default -> false;
+        };
+    }
+
+    private boolean isTicket(String column) {
+        return claim.stores(column, StoredValue.Kind.RANDOM)
+                || (claim.stores(column, StoredValue.Kind.UNKNOWN) && !ColumnNames.EPOCH.test(column));
+    }
+
+    private long comparisons(String column) {
+        return table.changes().stream()
+                .filter(each -> !each.equals(claim) && table.withChoosing(each).anyMatch(test -> test.compares(column)))
+                .count();
+    }
+}
