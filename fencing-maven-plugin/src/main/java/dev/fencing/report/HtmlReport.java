@@ -1,5 +1,7 @@
 package dev.fencing.report;
 
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.JobStep;
 import dev.fencing.rule.Severity;
 import io.jstach.jstache.JStache;
 import java.util.ArrayList;
@@ -120,11 +122,9 @@ public final class HtmlReport {
         Map<String, List<FindingRow>> byFile =
                 report.findings().stream().collect(Collectors.groupingBy(FindingRow::path));
         Map<String, List<StatePicture.Item>> byTable = new TreeMap<>();
-        report.all(ModuleReport::steps).distinct().forEach(step -> {
+        steps(report).forEach(step -> {
             Optional<FindingRow> fault = byFile.getOrDefault(step.path(), List.of()).stream()
-                    .filter(row -> row.table().equals(step.table())
-                            && row.line() <= step.line()
-                            && step.line() <= row.endLine())
+                    .filter(row -> isAt(row, step))
                     .min(FindingRow.BY_URGENCY);
             String ofTable = writes.stream()
                     .map(TableWrites::table)
@@ -148,7 +148,17 @@ public final class HtmlReport {
                 .toList();
     }
 
-    private static List<FileFindings> files(List<FindingRow> findings, List<FindingRow> shown) {
+    /** A faulty write that is no move of the protocol, such as a saved entity, may leave a job in any state. */
+private static Stream<JobStep> steps(BuildReport report) {
+List<JobStep> moves = report.all(ModuleReport::steps).toList();
+return Stream.concat(moves.stream(), report.findings().stream()
+.filter(row -> (row.rule() == Rule.UnfencedAcknowledgement || row.rule() == Rule.UnfencedClaim) && !row.table().isEmpty())
+.filter(row -> moves.stream().noneMatch(step -> isAt(row, step)))
+.map(row -> new JobStep(row.table(), row.path(), row.line(), "other", List.of(JobStep.ANY), List.of()))).distinct(); }
+
+private static boolean isAt(FindingRow finding, JobStep step) { return finding.path().equals(step.path()) && finding.table().equals(step.table()) && finding.line() <= step.line() && step.line() <= finding.endLine(); }
+
+private static List<FileFindings> files(List<FindingRow> findings, List<FindingRow> shown) {
         Map<String, List<FindingRow>> all = findings.stream().collect(Collectors.groupingBy(FindingRow::path));
         List<FileFindings> files = new ArrayList<>();
         shown.stream()

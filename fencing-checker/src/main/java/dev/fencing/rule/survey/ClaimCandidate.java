@@ -51,7 +51,9 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
                     && !leavesExpiringStatus()
                     && (hasHolder || isEndedWithToken() || (!isOfLogin && (isNamed || (storesTime && isEnded()))));
         }
-        return isEnded()
+        // An order is inserted with its deadline, and an expiry that nothing stores is that of a joined table.
+if (claim.changesRow() ? ColumnNames.EXPIRY.test(lease) && table.all().stream().noneMatch(each -> each.assigns(lease)) : claim.assigns(lease) && !isNamed && !claim.stores(lease, StoredValue.Kind.NOW)) { return false; }
+return isEnded()
                 || (claim.changesRow()
                         && claim.fills(lease)
                         && (isEndedWithToken()
