@@ -1,7 +1,7 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.Rule;
 import dev.fencing.rule.JobStep;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import io.jstach.jstache.JStache;
 import java.util.ArrayList;
@@ -149,16 +149,28 @@ public final class HtmlReport {
     }
 
     /** A faulty write that is no move of the protocol, such as a saved entity, may leave a job in any state. */
-private static Stream<JobStep> steps(BuildReport report) {
-List<JobStep> moves = report.all(ModuleReport::steps).toList();
-return Stream.concat(moves.stream(), report.findings().stream()
-.filter(row -> (row.rule() == Rule.UnfencedAcknowledgement || row.rule() == Rule.UnfencedClaim) && !row.table().isEmpty())
-.filter(row -> moves.stream().noneMatch(step -> isAt(row, step)))
-.map(row -> new JobStep(row.table(), row.path(), row.line(), "other", List.of(JobStep.ANY), List.of()))).distinct(); }
+    private static Stream<JobStep> steps(BuildReport report) {
+        List<JobStep> moves = report.all(ModuleReport::steps).toList();
+        return Stream.concat(
+                        moves.stream(),
+                        report.findings().stream()
+                                .filter(row ->
+                                        (row.rule() == Rule.UnfencedAcknowledgement || row.rule() == Rule.UnfencedClaim)
+                                                && !row.table().isEmpty())
+                                .filter(row -> moves.stream().noneMatch(step -> isAt(row, step)))
+                                .map(row -> new JobStep(
+                                        row.table(), row.path(), row.line(), "other", List.of(JobStep.ANY), List.of())))
+                .distinct();
+    }
 
-private static boolean isAt(FindingRow finding, JobStep step) { return finding.path().equals(step.path()) && finding.table().equals(step.table()) && finding.line() <= step.line() && step.line() <= finding.endLine(); }
+    private static boolean isAt(FindingRow finding, JobStep step) {
+        return finding.path().equals(step.path())
+                && finding.table().equals(step.table())
+                && finding.line() <= step.line()
+                && step.line() <= finding.endLine();
+    }
 
-private static List<FileFindings> files(List<FindingRow> findings, List<FindingRow> shown) {
+    private static List<FileFindings> files(List<FindingRow> findings, List<FindingRow> shown) {
         Map<String, List<FindingRow>> all = findings.stream().collect(Collectors.groupingBy(FindingRow::path));
         List<FileFindings> files = new ArrayList<>();
         shown.stream()

@@ -54,7 +54,10 @@ record StatePicture(String table, int width, int height, List<State> states, Lis
         Map<String, State> states = new LinkedHashMap<>();
         int left = LABELS;
         for (String name : items.stream()
-                .flatMap(each -> Stream.concat(each.step().from().stream().filter(state -> !each.step().to().contains(state)), each.step().to().stream()))
+                .flatMap(each -> Stream.concat(
+                        each.step().from().stream()
+                                .filter(state -> !each.step().to().contains(state)),
+                        each.step().to().stream()))
                 .distinct()
                 .toList()) {
             String label = Printable.shortened(name, 24);

@@ -27,7 +27,7 @@ public final class SurveyReport {
 
     private SurveyReport() {}
 
-    /** @param explain gives the command that shows a page of the manual */
+    /** Returns the summary. {@code explain} gives the command that shows a page of the manual. */
     public static List<String> lines(Survey survey, UnaryOperator<String> explain) {
         List<String> lines = new ArrayList<>(List.of(survey.headline() + "."));
         survey.jobTables().stream().limit(LISTED_TABLES).forEach(table -> {

@@ -172,7 +172,7 @@ final class CallOrder implements StatementOrder {
                 .filter(DeclaredTransactions.Declared::opens)
                 .isPresent();
         // A call within a class bypasses the proxy, and so the annotation.
-        return callers(member).isEmpty() || depth == 0
+        return (callers(member).isEmpty() || depth == 0)
                 ? opens
                 : callers(member).stream()
                         .allMatch(

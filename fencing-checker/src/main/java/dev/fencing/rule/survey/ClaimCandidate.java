@@ -52,8 +52,12 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
                     && (hasHolder || isEndedWithToken() || (!isOfLogin && (isNamed || (storesTime && isEnded()))));
         }
         // An order is inserted with its deadline, and an expiry that nothing stores is that of a joined table.
-if (claim.changesRow() ? ColumnNames.EXPIRY.test(lease) && table.all().stream().noneMatch(each -> each.assigns(lease)) : claim.assigns(lease) && !isNamed && !claim.stores(lease, StoredValue.Kind.NOW)) { return false; }
-return isEnded()
+        if (claim.changesRow()
+                ? ColumnNames.EXPIRY.test(lease) && table.all().stream().noneMatch(each -> each.assigns(lease))
+                : claim.assigns(lease) && !isNamed && !claim.stores(lease, StoredValue.Kind.NOW)) {
+            return false;
+        }
+        return isEnded()
                 || (claim.changesRow()
                         && claim.fills(lease)
                         && (isEndedWithToken()

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ public final class JobTableInference {
         this.claim = best.claim();
     }
 
-    /** @param key gives the primary key, which is empty if it is unknown */
+    /** Judges one table. {@code key} gives its primary key, which is empty if it is unknown. */
     public static Optional<InferredTable> of(TableName name, TableStatements table, Supplier<List<String>> key) {
         List<String> leases = withNone(table.aged().stream());
         Set<String> tested = table.all().stream().flatMap(RowStatement::tested).collect(Collectors.toSet());
@@ -54,17 +55,15 @@ public final class JobTableInference {
      * unknown.
      */
     public static List<RowStatement> claimsAmong(List<RowStatement> statements) {
+        Predicate<String> isLease = ColumnNames.LEASE.or(column ->
+                statements.stream().anyMatch(each -> each.kind() == RowStatement.Kind.UPDATE && each.testsAge(column)));
         return statements.stream()
-                .filter(each -> each.changesRow()
-                                && each.assigned()
-                                        .anyMatch(column -> (ColumnNames.LEASE.test(column)
-                                                        || statements.stream()
-                                                                .anyMatch(other ->
-                                                                        other.kind() == RowStatement.Kind.UPDATE
-                                                                                && other.testsAge(column)))
-                                                && each.fills(column)
-                                                && !each.stores(column, StoredValue.Kind.INCREMENT))
-                        || (each.changesRow() && each.skipsLocked()))
+                .filter(RowStatement::changesRow)
+                .filter(each -> each.skipsLocked()
+                        || each.assigned()
+                                .filter(isLease)
+                                .anyMatch(column ->
+                                        each.fills(column) && !each.stores(column, StoredValue.Kind.INCREMENT)))
                 .toList();
     }
 

@@ -69,7 +69,7 @@ public final class SqlColumns {
         this.parameters = parameters;
     }
 
-    /** @param others the tests that Java or a query builder adds to its SQL */
+    /** Reads a write. {@code others} are the tests that Java or a query builder adds to its SQL. */
     public RowStatement write(SeenUpdate update, String method, List<ColumnTest> others) {
         Map<String, Supplier<StoredValue>> stores = new LinkedHashMap<>();
         update.assignments()
