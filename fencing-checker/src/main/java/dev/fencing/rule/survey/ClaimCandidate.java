@@ -140,7 +140,10 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
                                 .anyMatch(each -> waits(each)
                                         && (each.isQuery() || each.skipsLocked())
                                         && each.tested().noneMatch(each::isGiven)))
-                && ends.stream().anyMatch(each -> table.order().followsWithoutFailure(each, List.of(claim), List.of()));
+                && ends.stream()
+                        // A status that requests also end, such as that of a free seat, is not held by a worker.
+                        .filter(each -> !table.order().isOfRequest(each))
+                        .anyMatch(each -> table.order().followsWithoutFailure(each, List.of(claim), List.of()));
     }
 
     /**
