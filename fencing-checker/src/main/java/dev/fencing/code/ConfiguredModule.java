@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.code.commit.OtherModules;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.resolve.Names;
@@ -36,6 +37,11 @@ public final class ConfiguredModule {
     /** Returns what the analyses read, which the released {@link Module} does not show. */
     public static ProgramIndex index(Module module) {
         return module.index();
+    }
+
+    /** Returns what a checker of one module must leave to the check of the whole build. */
+    public static OtherModules otherModules(JavaChecker checker) {
+        return checker.otherModules();
     }
 
     /** Creates one program from the files of several modules. */

@@ -21,6 +21,7 @@ import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
 import dev.fencing.code.commit.CheckedWrites;
+import dev.fencing.code.commit.OtherModules;
 import dev.fencing.code.commit.TransactionModel;
 import dev.fencing.code.commit.WorkerFaults;
 import dev.fencing.code.counters.SharedCounters;
@@ -285,6 +286,10 @@ public final class JavaChecker {
             pending.clear();
             writes.clear();
         }
+    }
+
+    OtherModules otherModules() {
+        return new OtherModules(transactions, declarations);
     }
 
     JobSurvey survey() {

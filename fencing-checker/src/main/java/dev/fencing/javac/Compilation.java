@@ -22,10 +22,12 @@ import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.classpath.ClassPath;
+import dev.fencing.code.commit.OtherModules;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
@@ -63,6 +65,7 @@ final class Compilation {
     private final Context context;
     private final SourcePositions positions;
     private final Symbols symbols;
+    private final LeftToPlugin left;
     private final Set<CompilationUnitTree> units = Collections.newSetFromMap(new IdentityHashMap<>());
     private final IdentityHashMap<CompilationUnitTree, List<Finding>> findings = new IdentityHashMap<>();
     private final IdentityHashMap<CompilationUnitTree, SourceFile> attributed = new IdentityHashMap<>();
@@ -70,10 +73,14 @@ final class Compilation {
     private CompilerBaseline baseline = CompilerBaseline.none();
     private @Nullable List<Path> outputs;
 
+    /** Empty in a build of one module, which keeps all its errors. */
+    private Optional<OtherModules> others = Optional.empty();
+
     private Compilation(Context context) {
         this.context = context;
         this.positions = JavacTrees.instance(context).getSourcePositions();
         this.symbols = new Symbols(context);
+        this.left = LeftToPlugin.in(context);
     }
 
     static Compilation of(VisitorState state) {
@@ -84,6 +91,10 @@ final class Compilation {
         Compilation made = new Compilation(state.context);
         state.context.put(KEY, made);
         return made;
+    }
+
+    LeftToPlugin left() {
+        return left;
     }
 
     CompilerBaseline baseline() {
@@ -121,10 +132,12 @@ final class Compilation {
             return List.of();
         }
         JavaChecker known = checker.get();
-        return unlessItFails(
-                        unit,
-                        () -> known.check(attributed.computeIfAbsent(unit, this::sourceFile))
-                                .findings())
+        return unlessItFails(unit, () -> {
+                    SourceFile file = attributed.computeIfAbsent(unit, this::sourceFile);
+                    CheckResult result = known.check(file);
+                    return others.map(each -> left.remaining(result, file, each))
+                            .orElseGet(result::findings);
+                })
                 .orElse(List.of());
     }
 
@@ -191,7 +204,12 @@ final class Compilation {
                             .mandatoryNote(
                                     null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
         }
-        return new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
+        JavaChecker made = new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
+        if (baseline.isOfLargerBuild()
+                || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
+            others = Optional.of(ConfiguredModule.otherModules(made));
+        }
+        return made;
     }
 
     private interface Work<T> {

@@ -124,15 +124,24 @@ final class CompilerBaseline {
                 .orElseGet(CompilerBaseline::none);
     }
 
+    boolean isOfLargerBuild() {
+        return isOfLargerBuild;
+    }
+
     /** Returns the findings that the baseline does not suppress. Each finding must be passed only once. */
-    List<Finding> newFindings(URI source, CharSequence text, List<Finding> findings, Elements classes) {
+    List<Finding> newFindings(
+            URI source, CharSequence text, List<Finding> findings, Elements classes, LeftToPlugin left) {
         if (findings.isEmpty()) {
             return findings;
         }
         Fingerprints fingerprints = new Fingerprints(source.toString(), Chars.of(text.toString()));
-        return matcher.remaining(findings.stream().map(fingerprints::of).toList(), each -> each).stream()
-                .map(Fingerprint::finding)
-                .filter(finding -> !(isOfLargerBuild && dependsOnOtherModules(finding, classes)))
+        Map<Boolean, List<Finding>> byNeedOfPlugin =
+                matcher.remaining(findings.stream().map(fingerprints::of).toList(), each -> each).stream()
+                        .map(Fingerprint::finding)
+                        .collect(Collectors.partitioningBy(
+                                finding -> isOfLargerBuild && dependsOnOtherModules(finding, classes)));
+        left.add(byNeedOfPlugin.getOrDefault(true, List.of()).size());
+        return byNeedOfPlugin.getOrDefault(false, List.of()).stream()
                 // A check has one severity, so only the plugin can show these as warnings.
                 .filter(finding -> !matcher.isAcceptedElsewhere(finding, Set.of()))
                 .map(finding -> matcher.mayHaveMoved(finding)

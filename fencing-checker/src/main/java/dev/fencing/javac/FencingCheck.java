@@ -52,7 +52,12 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                 .toList();
         Compilation.of(state)
                 .baseline()
-                .newFindings(unit.getSourceFile().toUri(), source, own, state.getElements())
+                .newFindings(
+                        unit.getSourceFile().toUri(),
+                        source,
+                        own,
+                        state.getElements(),
+                        Compilation.of(state).left())
                 .forEach(finding -> state.reportMatch(description(finding, source)));
         return Description.NO_MATCH;
     }

@@ -10,5 +10,7 @@ public enum FixKind {
     ALLOW_WRITE,
     /** A method must hold a job's row before it changes the entity. That mends all its changes at once. */
     HOLD_ROW,
+    /** javac does not see all that the proof needs. */
+    RUN_PLUGIN,
     OTHER
 }

@@ -2,6 +2,7 @@ package dev.fencing.rule.message;
 
 import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.Protocol;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.Protocols;
@@ -64,7 +65,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                 Rule.UnverifiableSql,
                 "This write ends a claim in " + wording.table(table.name())
                         + " only if each statement of the holder notices it. Those are not in this compilation, so the build plugin decides.",
-                alone.advice());
+                alone.advice().as(FixKind.RUN_PLUGIN));
     }
 
     private Diagnostic withOrder(Rule rule, String problem, Advice advice, Protocol.Fault fault) {

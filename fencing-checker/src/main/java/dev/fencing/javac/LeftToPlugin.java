@@ -1,0 +1,73 @@
+package dev.fencing.javac;
+
+import com.sun.source.util.TaskEvent;
+import com.sun.source.util.TaskListener;
+import com.sun.tools.javac.api.MultiTaskListener;
+import com.sun.tools.javac.util.Context;
+import com.sun.tools.javac.util.JCDiagnostic;
+import com.sun.tools.javac.util.Log;
+import dev.fencing.code.commit.OtherModules;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.WriteSite;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Counts the writes that only the whole build can decide, and says so in one note, which {@code -Werror} ignores. */
+final class LeftToPlugin implements TaskListener {
+
+    private final Log log;
+    private int count;
+
+    private LeftToPlugin(Log log) {
+        this.log = log;
+    }
+
+    static LeftToPlugin in(Context context) {
+        LeftToPlugin left = new LeftToPlugin(Log.instance(context));
+        MultiTaskListener.instance(context).add(left);
+        return left;
+    }
+
+    /** Returns the findings of a file that javac reports itself, and counts the rest. */
+    List<Finding> remaining(CheckResult result, SourceFile file, OtherModules others) {
+        List<Finding> remaining = new ArrayList<>();
+        List<Integer> left = new ArrayList<>();
+        for (Finding finding : result.findings()) {
+            if (others.mayRefute(finding, file)) {
+                left.add(finding.start());
+            } else {
+                remaining.add(finding);
+            }
+        }
+        result.sites().stream()
+                .filter(site -> site.cover() == WriteSite.Cover.UNCALLED)
+                .forEach(site -> left.add(site.start()));
+        others.unseenWrites(file)
+                .filter(call -> result.findings().stream()
+                        .noneMatch(each -> call.contains(new Span(each.start(), each.start()))))
+                .forEach(call -> left.add(call.start()));
+        add((int) left.stream().distinct().count());
+        return remaining;
+    }
+
+    void add(int writes) {
+        count += writes;
+    }
+
+    @Override
+    public void finished(TaskEvent event) {
+        if (event.getKind() == TaskEvent.Kind.COMPILATION && count > 0) {
+            log.mandatoryNote(
+                    null,
+                    new JCDiagnostic.Note(
+                            "compiler",
+                            "proc.messager",
+                            "Fencing: javac left " + count + (count == 1 ? " possible write" : " possible writes")
+                                    + " to the plugin, because the proof needs another module or a mapper file."
+                                    + " Run mvn fencing:check or gradle fencingCheck."));
+        }
+    }
+}
