@@ -168,7 +168,7 @@ final class Aspects {
                                                         Trees.methodOf(each).equals("getArgs"))
                                 && Trees.find(function, Statement.class)
                                         .filter(each -> each.span().contains(call.span()))
-                                        .allMatch(each -> passesThrough(each)
+                                        .allMatch(each -> passesThrough(each, call)
                                                 || (each instanceof Statement.If && results.contains(call))))
                 && results.stream()
                         .allMatch(result -> calls.contains(result)
@@ -187,8 +187,18 @@ final class Aspects {
                 .equals(List.of(call));
     }
 
-    private static boolean passesThrough(Statement around) {
-        if (around instanceof Statement.Try attempt) {
+    private static boolean passesThrough(Statement around, Expression call) {
+        if (around instanceof Statement.Labeled) {
+            // Decompiled Kotlin ends a try with a break. One before the call would skip it.
+            return Trees.find(around, Statement.Leave.class)
+                            .allMatch(each -> each.span().start() > call.span().end())
+                    && Trees.find(around, Statement.Try.class)
+                            .flatMap(attempt -> Stream.concat(
+                                    attempt.catches().stream().map(Statement.Catch::body), attempt.last().stream()))
+                            .allMatch(handler -> Trees.find(handler, Statement.Leave.class)
+                                    .findAny()
+                                    .isEmpty());
+        } else if (around instanceof Statement.Try attempt) {
             return attempt.catches().stream().allMatch(Aspects::rethrows)
                     && attempt.last().stream().flatMap(Aspects::jumps).findAny().isEmpty();
         }

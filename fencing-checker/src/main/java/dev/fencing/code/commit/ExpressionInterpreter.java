@@ -27,7 +27,7 @@ record ExpressionInterpreter(Interpreter run) {
         Optional<RowValue.AllOf> listed =
                 run.followsRows ? KnownValues.listed(run.model.graph, frame.body(), code) : Optional.empty();
         List<State.Result> results = listed.map(each -> List.of(state.giving(Tracked.INPUT.holding(each))))
-                .orElseGet(() -> value(frame, code, state));
+                .orElseGet(() -> run.failures.withHints(frame, code, value(frame, code, state)));
         // A closure is followed only into a call or a variable. From anywhere else, any code may run it.
         return State.Result.merge(results.stream()
                 .map(each -> each.with(run.keys.ofValue(each.value())))

@@ -2,14 +2,17 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Exceptions;
 import java.lang.reflect.Executable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -26,10 +29,7 @@ record Failures(Interpreter run) {
         Frame frame = call.frame();
         String owner = call.owner();
         boolean isStatement = run.model.sql.isStatement(frame.body(), call.call());
-        boolean isKnown = isStatement
-                || PlainCalls.throwsOnlyItsOwn(owner)
-                || (call.name().equals(BodySyntax.CONSTRUCTOR)
-                        && run.model.module().isThrown(owner));
+        boolean isKnown = isKnown(run.model, call.body(), call.call());
         boolean mayRunOwnCode = !isKnown || isGivenObjects(call);
         frame.exits().raise(state, mayRunOwnCode ? Thrown.ANY_UNCHECKED : Thrown.OF_LIBRARY);
         if (isStatement) {
@@ -38,8 +38,60 @@ record Failures(Interpreter run) {
         if (PlainCalls.throwsSneakily(call.name())) {
             frame.exits().raise(state, Thrown.anyOf(Exceptions.EXCEPTION));
         }
+        if (frame.member().in().file().isKotlin()) {
+            if (run.model.kotlin.onlyComputes(call.body(), call.call())) {
+                return;
+            } else if (run.model.kotlin.isGivenCode(call.body(), call.call())) {
+                frame.exits().raise(state, Thrown.anyOf(Exceptions.EXCEPTION));
+            }
+        }
         checked(frame, owner, call.name(), isKnown, mayRunOwnCode)
                 .forEach(each -> frame.exits().raise(failed, each));
+    }
+
+    /** Adds the exceptions that the Java form of a Kotlin expression leaves out, and returns the paths that go on. */
+    List<State.Result> withHints(Frame frame, Expression code, List<State.Result> results) {
+        SourceFile file = frame.member().in().file();
+        if (!file.isKotlin()) {
+            return results;
+        }
+        Predicate<KotlinHint> has = hint -> hint.isAt(file.text(), code.span().end());
+        List<State.Result> remaining = new ArrayList<>();
+        for (State.Result each : results) {
+            if (has.test(KotlinHint.OR_THROW)) {
+                ofUnknownCode(frame, each.state().at(frame, code.span()));
+            }
+            if (has.test(KotlinHint.CONVERTED)) {
+                remaining.add(each.with(each.value().is(Constant.UNKNOWN)));
+                continue;
+            } else if (has.test(KotlinHint.NOT_NULL)) {
+                frame.exits()
+                        .raise(
+                                each.state(),
+                                new Thrown("java.lang.NullPointerException", true, Thrown.Source.LIBRARY, true));
+            }
+            if (!has.test(KotlinHint.NOT_NULL) || !each.value().constant().equals(Constant.NULL)) {
+                remaining.add(each);
+            }
+        }
+        return remaining;
+    }
+
+    /** Whether a library's method may throw a checked exception into Kotlin code. */
+    static boolean mayThrowChecked(TransactionModel model, TypedBody body, Expression.Call call) {
+        String owner = body.owner(call);
+        return !model.kotlin.onlyComputes(body, call)
+                && (!isKnown(model, body, call)
+                        || model.kotlin.isGivenCode(body, call)
+                        || declaredBy(model, owner, call.name()).orElse(List.of()).stream()
+                                // Only the overload of orElseThrow that has a callback throws this.
+                                .anyMatch(each -> !call.arguments().isEmpty() || !each.equals(Exceptions.THROWABLE)));
+    }
+
+    private static boolean isKnown(TransactionModel model, TypedBody body, Expression.Call call) {
+        return model.sql.isStatement(body, call)
+                || PlainCalls.throwsOnlyItsOwn(body.owner(call))
+                || (call.name().equals(BodySyntax.CONSTRUCTOR) && model.module().isThrown(body.owner(call)));
     }
 
     /** Adds the exceptions of the {@code close()} at the end of a {@code try}. */
@@ -88,7 +140,7 @@ record Failures(Interpreter run) {
             return List.of();
         }
         ProgramIndex module = run.model.module();
-        Optional<List<String>> declared = declaredBy(owner, method);
+        Optional<List<String>> declared = declaredBy(run.model, owner, method);
         // The exception of a method such as orElseThrow is that of its callback.
         Predicate<String> isDeclared = type -> declared.orElse(List.of()).stream()
                 .filter(each -> mayRunOwnCode || !each.equals(Exceptions.THROWABLE))
@@ -104,11 +156,11 @@ record Failures(Interpreter run) {
     }
 
     /** Returns the checked exceptions of all overloads, if the JDK or the class path has the method. */
-    private Optional<List<String>> declaredBy(String owner, String method) {
-        ProgramIndex module = run.model.module();
+    private static Optional<List<String>> declaredBy(TransactionModel model, String owner, String method) {
+        ProgramIndex module = model.module();
         return module.shared(Declared.class, owner + "." + method, () -> {
                     List<List<String>> overloads = module.withSupertypes(owner).stream()
-                            .flatMap(type -> overloads(type, method))
+                            .flatMap(type -> overloads(model, type, method))
                             .toList();
                     return new Declared(
                             overloads.isEmpty()
@@ -124,7 +176,7 @@ record Failures(Interpreter run) {
 
     private record Declared(Optional<List<String>> types) {}
 
-    private Stream<List<String>> overloads(String type, String method) {
+    private static Stream<List<String>> overloads(TransactionModel model, String type, String method) {
         Class<?> inJdk = Exceptions.inJdk(type);
         if (inJdk != null) {
             Stream<? extends Executable> all = method.equals(BodySyntax.CONSTRUCTOR)
@@ -134,9 +186,13 @@ record Failures(Interpreter run) {
             return all.map(each ->
                     Stream.of(each.getExceptionTypes()).map(Class::getName).toList());
         }
-        return run.model.module().signature(type).stream()
+        return model.module().signature(type).stream()
                 .flatMap(in -> in.type().methods().stream()
                         .filter(each -> each.name().equals(method))
-                        .map(each -> run.model.checkedIn(new Member(in, each))));
+                        .map(each -> new Member(in, each))
+                        // A library implements a repository's method, even if that is declared in Kotlin.
+                        .map(each -> each.method().thrown().isEmpty() && model.sql.isDeclaration(each)
+                                ? List.<String>of()
+                                : model.checkedIn(each)));
     }
 }

@@ -8,6 +8,7 @@ import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.Pointcuts;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.ThreadTransactions;
@@ -113,14 +114,19 @@ record ProxyAdvice(
         boolean mayBeIgnored = rules.isPresent()
                 && !declared.isEmpty()
                 && (!isRead(graph, method, declared.get(0)) || isLostByInheritance(graph, method, declared.get(0)));
+        // Spring ends the transaction when the function first suspends, and the rest may run on any thread.
+        boolean suspends = rules.isPresent()
+                && method.method().parameters().stream().anyMatch(each -> KotlinLibrary.isContinuation(each.type()));
         return new ProxyAdvice(
-                mayBeIgnored
-                        ? rules.map(each -> Rules.unreliable(
-                                module,
-                                declared.size() == 1
-                                        ? each.propagation().withoutOwnTransaction()
-                                        : Propagation.UNKNOWN))
-                        : rules,
+                suspends
+                        ? Optional.of(Rules.unreliable(module, Propagation.UNKNOWN))
+                        : mayBeIgnored
+                                ? rules.map(each -> Rules.unreliable(
+                                        module,
+                                        declared.size() == 1
+                                                ? each.propagation().withoutOwnTransaction()
+                                                : Propagation.UNKNOWN))
+                                : rules,
                 hasBody
                         && own.stream().anyMatch(SpringTransactions::isJdbiTransaction)
                         && graph.subtypes(method.className())
@@ -138,9 +144,17 @@ record ProxyAdvice(
                                         .anyMatch(type ->
                                                 !graph.isApplication(type) && !SpringTransactions.isPassive(type))),
                 hasOwnAdvice,
-                mayBeIgnored
-                        ? Optional.of(Gap.ignoredAnnotation(method))
-                        : advice.stream().findFirst().map(each -> Gap.advised(each.in(), method)));
+                suspends
+                        ? Optional.of(suspending(method))
+                        : mayBeIgnored
+                                ? Optional.of(Gap.ignoredAnnotation(method))
+                                : advice.stream().findFirst().map(each -> Gap.advised(each.in(), method)));
+    }
+
+    private static Gap suspending(Member method) {
+        return new Gap(
+                Gap.name(method) + " is a suspend function, whose transaction ends when it suspends",
+                "Move the claim check and the write into a @Transactional function without suspend, or into a TransactionTemplate.");
     }
 
     /** Returns the types of some annotations, and of all that the application has composed them of. */

@@ -43,6 +43,7 @@ public final class TransactionModel {
     final Effects effects = new Effects(this);
     final JobLoads jobLoads = new JobLoads(this);
     final JavaChecks javaChecks = new JavaChecks(this);
+    final KotlinExceptions kotlin = new KotlinExceptions(this);
     private final Map<Member, ProxyAdvice> advice = new HashMap<>();
     private final Map<Member, Boolean> inTransaction = new HashMap<>();
     private final Map<Member, Boolean> beginning = new HashMap<>();
@@ -211,6 +212,9 @@ public final class TransactionModel {
 
     /** Returns those that a call of it may throw. */
     List<String> thrownBy(Member member) {
+        if (member.in().file().isKotlin() && kotlin.areUnchecked(member)) {
+            return List.of();
+        }
         return has(member, Effect.SNEAKS)
                 ? Stream.concat(checkedIn(member).stream(), Stream.of(Exceptions.EXCEPTION))
                         .toList()

@@ -3,6 +3,7 @@ package dev.fencing.code.kotlin;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Ref;
 import dev.fencing.code.classpath.Instruction;
+import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -190,14 +191,40 @@ final class Body {
     }
 
     void discard(Value value) {
-        if (value.isStable()) {
+        if (value.isVariable() && stack.isEmpty() && value.text().endsWith(KotlinHint.NOT_NULL.comment())) {
+            keep(value.as(Value.Kind.COMPUTED));
+        } else if (value.isStable()) {
             value.parts().forEach(this::discard);
         } else if (value.kind() != Value.Kind.LAMBDA
                 && Marks.POSITION.matcher(value.text()).lookingAt()
-                && value.text().endsWith(")")) {
+                && KotlinHint.strip(value.text()).endsWith(")")) {
             emit(value.text() + ";");
-        } else if (value.text().contains("(")) {
+        } else if (value.text().contains("(") || value.text().contains(KotlinHint.OR_THROW.comment())) {
             keep(value);
+        }
+    }
+
+    /** Writes a call that only checks a value, which has just been taken from the stack. */
+    void check(Value value, KotlinHint hint) {
+        int load =
+                code.at(code.previous(at)).code() == Opcodes.LDC ? code.previous(code.previous(at)) : code.previous(at);
+        boolean isUsedNext = code.at(load).code() == Opcodes.ILOAD
+                && code.loads(code.next(at), code.at(load).operand())
+                && !jumpsTo.containsKey(code.next(at));
+        if (isUsedNext && hint == KotlinHint.NOT_NULL) {
+            at = code.next(at);
+            push(value.with(hint));
+        } else if (isUsedNext && value.isVariable() && !stack.stream().allMatch(Value::isStable)) {
+            // A statement would cut the expression around it in two.
+            at = code.next(at);
+            push(value.with(hint).as(Value.Kind.COMPUTED));
+        } else if (hint == KotlinHint.OR_THROW) {
+            discard(value);
+            // The result itself is not read, so that an update count in it does not seem to be used.
+            emit("new Object()" + hint.comment() + ";");
+
+        } else {
+            discard(value.with(hint));
         }
     }
 
@@ -348,6 +375,8 @@ final class Body {
             push(new Value("new" + at, opcode.type(), Value.Kind.UNINITIALIZED, List.of()));
         } else if (op == Opcodes.ATHROW) {
             emit("throw " + pop().source() + ";");
+        } else if (code.checksForNull(at)) {
+            push(pop().with(KotlinHint.NOT_NULL));
         } else if (op != Opcodes.NOP) {
             new Fields(this).arrayOrType(opcode, fillsArray(code.next(at)));
         }

@@ -268,12 +268,15 @@ record Calls(Body body) {
             return false;
         } else if (template.get().isEmpty()) {
             body.dropCall(Dropped.NO_EFFECT);
-            values.forEach(body::discard);
+            KotlinLibrary.hint(method.owner(), method.name())
+                    .ifPresentOrElse(hint -> body.check(values.get(0), hint), () -> values.forEach(body::discard));
             body.push(Value.NULL.typed(method.result()));
         } else if (template.get().equals("$0")) {
             body.dropCall(Dropped.CONVERSION);
             values.stream().skip(1).forEach(body::discard);
-            Value value = values.get(0);
+            Value value = KotlinLibrary.hint(method.owner(), method.name())
+                    .map(values.get(0)::with)
+                    .orElse(values.get(0));
             String from = method.parameters().isEmpty()
                     ? value.type()
                     : method.parameters().get(0);

@@ -50,6 +50,7 @@ final class Code {
     private final List<Handler> ranges = new ArrayList<>();
     private final List<Local> locals = new ArrayList<>();
     private final Map<Integer, Integer> droppedOperands = new HashMap<>();
+    private final Set<Integer> nullChecks = new HashSet<>();
 
     Code(Declared method) {
         this.method = method;
@@ -118,6 +119,11 @@ final class Code {
         return droppedOperands.getOrDefault(offset, 0);
     }
 
+    /** Whether an instruction stands for a check that the value on the stack is not null. */
+    boolean checksForNull(int offset) {
+        return nullChecks.contains(offset);
+    }
+
     List<Handler> handlers() {
         Map<Integer, Handler> merged = new TreeMap<>();
         for (Handler range : ranges) {
@@ -180,6 +186,7 @@ final class Code {
                         && !targets.contains(previous(at))
                         && (next(copy) == at || at(next(copy)).code() <= Opcodes.LDC)) {
                     all.subMap(copy, true, at, true).replaceAll((offset, opcode) -> Instruction.NOP);
+                    nullChecks.add(at);
                 }
             }
         }
@@ -207,6 +214,10 @@ final class Code {
                 int start = at(at).targets().get(1);
                 all.put(at, Instruction.jump(start));
                 droppedOperands.put(at, 1);
+                // A function that has not been suspended yet has no failure to resume with.
+                if (uses(next(start), "throwOnFailure")) {
+                    all.subMap(start, true, next(start), true).replaceAll((offset, opcode) -> Instruction.NOP);
+                }
                 // A lambda loads its arguments before the switch, where a function only creates its state.
                 return method.name().equals("invokeSuspend") ? 0 : start;
             }

@@ -1,5 +1,6 @@
 package dev.fencing.code.kotlin;
 
+import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -64,6 +65,16 @@ record Value(String text, String type, Kind kind, List<Value> parts) {
 
     Value typed(String other) {
         return new Value(text, other, kind, parts);
+    }
+
+    /** A lambda, an array or a constant gets no hint, because other code recognises it by its text. */
+    Value with(KotlinHint hint) {
+        boolean takesHint = kind == Kind.COMPUTED || (kind == Kind.STABLE && isVariable());
+        return takesHint && !text.matches("[\\w.$]+") ? new Value(text + hint.comment(), type, kind, parts) : this;
+    }
+
+    boolean isVariable() {
+        return Marks.VARIABLE.matcher(KotlinHint.strip(text)).matches();
     }
 
     Value castTo(String other, KotlinClasses classes) {

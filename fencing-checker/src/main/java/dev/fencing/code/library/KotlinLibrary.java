@@ -42,11 +42,21 @@ public final class KotlinLibrary {
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
             "kotlin\\.jvm\\.internal\\.(?:Intrinsics\\.(?:check\\w+|needClassReification|reifiedOperationMarker)|InlineMarker\\..*)"
                     + "|kotlin\\.coroutines\\.(?:jvm\\.internal\\.SpillingKt\\..*|intrinsics\\.IntrinsicsKt\\.getCOROUTINE_SUSPENDED)");
+    private static final Pattern COMPUTING = Pattern.compile(
+            "kotlin\\.(?:collections\\.(?:Collections|Maps|Sets|Arrays)Kt|ranges\\.\\w+|Pair|Triple|Result|jvm\\.internal\\.(?:Intrinsics|Ref.\\w+))\\.[^.]+"
+                    + "|kotlin\\.text\\.StringsKt\\.(?!append|decode|encode)\\w+|kotlin\\.ResultKt\\.createFailure"
+                    + "|java\\.io\\.PrintStream\\.print(?:ln)?");
+    private static final Pattern CALLBACK = Pattern.compile(
+            "(?:java\\.util\\.function|kotlin\\.jvm\\.functions|kotlin\\.sequences)\\..*|java\\..*\\.(?:Comparator|Runnable|Callable)"
+                    + "|org\\.(?:springframework|jooq|jdbi|apache\\.ibatis|hibernate)\\..*(?:Mapper|Callback|Extractor|Handler|Setter|Creator|Consumer|Work)");
     private static final Pattern IN_PLACE_TYPES =
             Pattern.compile("kotlin\\.(?:collections|text|io|comparisons)\\.\\w+Kt|kotlinx\\.coroutines\\.InPlace"
                     + "|kotliquery\\.\\w+|(?:mu|io\\.github\\.oshai\\.kotlinlogging)\\.\\w+");
 
-    /** A function, its number of arguments with the receiver, and Java code in which {@code $*} lists all of them. */
+    /**
+     * A function, its number of arguments with the receiver, and Java code in which {@code $*} lists all of them. A
+     * proof takes what it knows about the Java code for true of the function, so {@code KotlinLibraryTest} runs each.
+     */
     private static final Map<String, String> IN_JAVA = """
             kotlin.jvm.internal.Intrinsics areEqual 2 java.util.Objects.equals($0, $1)
             kotlin.jvm.internal.Intrinsics stringPlus 2 ($0 + $1)
@@ -77,9 +87,9 @@ public final class KotlinLibrary {
             kotlin.collections.CollectionsKt build 1 $0
             kotlin.collections.MapsKt getValue 2 $0.get($1)
             kotlin.collections.CollectionsKt first 1 $0.get(0)
-            kotlin.collections.CollectionsKt firstOrNull 1 $0.get(0)
+            kotlin.collections.CollectionsKt firstOrNull 1 $0.stream().findFirst().orElse(null)/*FIRST_OR_NULL*/
             kotlin.collections.CollectionsKt single 1 $0.get(0)
-            kotlin.collections.CollectionsKt singleOrNull 1 $0.get(0)
+            kotlin.collections.CollectionsKt singleOrNull 1 $0.stream().findFirst().orElse(null)/*FIRST_OR_NULL*/
             kotlin.collections.CollectionsKt last 1 $0.getLast()
             kotlin.collections.CollectionsKt lastOrNull 1 $0.getLast()
             kotlin.collections.CollectionsKt toList 1 java.util.List.copyOf($0)
@@ -126,6 +136,28 @@ public final class KotlinLibrary {
                                 || CAST.matcher(name).matches()
                         ? Optional.of("$0")
                         : Optional.ofNullable(IN_JAVA.get(name + "/" + arguments));
+    }
+
+    /** Returns what the Java code of a call leaves out about its first argument. */
+    public static Optional<KotlinHint> hint(String type, String method) {
+        return Optional.ofNullable(
+                switch (type + "." + method) {
+                    case "kotlin.jvm.internal.Intrinsics.checkNotNull",
+                            "kotlin.jvm.internal.Intrinsics.checkNotNullExpressionValue" -> KotlinHint.NOT_NULL;
+                    case "kotlin.ResultKt.throwOnFailure" -> KotlinHint.OR_THROW;
+                    case "kotlin.Result.box-impl" -> KotlinHint.CONVERTED;
+                    default -> null;
+                });
+    }
+
+    /** Whether a function throws no checked exception, unless it is given a callback that does. */
+    public static boolean onlyComputes(String type, String method) {
+        return COMPUTING.matcher(type + "." + method).matches();
+    }
+
+    /** Whether a library runs the code of an object of this type when it is given one. */
+    public static boolean isCallback(String type) {
+        return CALLBACK.matcher(type).matches();
     }
 
     /** Returns a function that changes the collection in its first parameter as a method of that collection. */

@@ -33,7 +33,12 @@ public final class PlainCalls {
     public static boolean throwsOnlyItsOwn(String type) {
         return OWN_EXCEPTIONS.matcher(type).matches()
                 || Containers.isValue(type)
-                || (Containers.isSynchronous(type) && !LAZY.matcher(type).matches());
+                || (Containers.isSynchronous(type) && !isLazy(type));
+    }
+
+    /** Whether reading an object of a type may run any code. */
+    public static boolean isLazy(String type) {
+        return LAZY.matcher(type).matches();
     }
 
     /**

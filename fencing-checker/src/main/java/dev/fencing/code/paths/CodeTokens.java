@@ -1,6 +1,7 @@
 package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -75,6 +76,16 @@ public final class CodeTokens {
         if (node instanceof Expression name && !Trees.nameOf(name).isEmpty() && !isProperty(name, syntax)) {
             syntax.variable(name)
                     .ifPresentOrElse(local -> local(member, name, local), () -> field(member, name, syntax));
+            return;
+        } else if (node instanceof Expression.Call call
+                && member.in().file().isKotlin()
+                && KotlinHint.FIRST_OR_NULL.isAt(
+                        member.in().file().text(), call.span().end())) {
+            List<Expression.Call> steps = Trees.chain(call);
+            push(member, List.of("get", steps.get(steps.size() - 3).receiver().orElseThrow(), "0"));
+            return;
+        } else if (node instanceof String token) {
+            tokens.append(token);
             return;
         } else if (node instanceof Expression.Call call
                 && call.receiver().stream().allMatch(Trees::isThis)) {

@@ -41,7 +41,8 @@ record LibraryResults(BodyTypes types) {
                         : Stream.empty())
                 .map(type ->
                         type.isContainer() && !receiver.arguments().isEmpty() ? type.with(receiver.arguments()) : type)
-                .findFirst();
+                .findFirst()
+                .or(() -> mappedRows(types.syntax().asCall(access), receiver));
     }
 
     /** Returns the type that the name of an undeclared field or getter suggests. */
@@ -145,6 +146,24 @@ record LibraryResults(BodyTypes types) {
         boolean selects = first.isContainer()
                 && (result.name().equals("int") || result.name().equals("boolean"));
         return selects ? StaticType.FOREIGN : result.guess();
+    }
+
+    /** A template returns a list for a row mapper, which differs from an extractor by its second parameter. */
+    private Optional<StaticType> mappedRows(Expression.Call call, StaticType template) {
+        if (!call.name().equals("query") || !template.name().matches(".*Jdbc(Template|Operations)")) {
+            return Optional.empty();
+        }
+        return call.arguments().stream()
+                .filter(each -> each instanceof Expression.Lambda lambda
+                        ? lambda.parameters().size() == 2
+                        : each instanceof Expression.Reference
+                                && types.callees()
+                                        .of(types.syntax().asCall(each))
+                                        .filter(callee ->
+                                                callee.parameterTypes().size() == 2)
+                                        .isPresent())
+                .findFirst()
+                .map(mapper -> StaticType.listOf(new LambdaParameters(types).result(mapper)));
     }
 
     /** Recognises {@code newRecord(STOCK)} and {@code selectFrom(STOCK)}, whose generated classes may be missing. */

@@ -1,15 +1,18 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.Locks;
 import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.BodyCalls;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Rule;
@@ -58,6 +61,8 @@ record DroppedAnswers(
                 .filter(summaries::sharesClaim)
                 .flatMap(CallSite::callee)
                 .filter(callee -> Callee.COUNTS.contains(callee.result()))
+                // A method that returns the key of the locked row answers with null, and not with 0.
+                .filter(callee -> callee.result().endsWith("Boolean") || !isTestedForNull(call))
                 .filter(any -> new BodyCalls(body, summaries, use -> false, (site, at) -> false)
                                 .summary(call)
                                 .result()
@@ -66,6 +71,17 @@ record DroppedAnswers(
                 .stream()
                 .flatMap(callee -> body.module().methods().bodies(callee).stream())
                 .anyMatch(Locks.of(body.module())::reportsMissedCheck);
+    }
+
+    private boolean isTestedForNull(Expression call) {
+        BodySyntax syntax = body.types().syntax();
+        SourceFile file = body.place().in().file();
+        return syntax.withUses(call)
+                .anyMatch(use -> (file.isKotlin()
+                                && KotlinHint.NOT_NULL.isAt(
+                                        file.text(), use.span().end()))
+                        || (syntax.container(use).orElse(null) instanceof Expression.Operation test
+                                && test.operands().stream().anyMatch(each -> Trees.isLiteral(each, "null"))));
     }
 
     private boolean reaps(Expression call) {

@@ -1,0 +1,5 @@
+package shop
+
+import dev.fencing.annotations.FencingEpoch
+
+data class Job(val id: Long, @FencingEpoch val epoch: Long, val amount: Long)
