@@ -82,8 +82,7 @@ public final class OtherModules {
                 || model.claims(callee)
                 || (isUnseenService(callee)
                         ? takesClaim(caller)
-                        : callee.method().isVoid()
-                                && model.sql.jobTableOf(callee.className()).isPresent());
+                        : callee.method().isVoid() && isOfUnseenJob(callee));
     }
 
     /** An adapter may know only its own table. Without the runtime, a claim check is all that can fence it. */
@@ -103,10 +102,10 @@ public final class OtherModules {
                         && isOpen(member);
             // Only an entity, or a row that is selected by its key, can be the one that a check holds.
             case UnfencedAcknowledgement ->
-                finding.order().isEmpty() && (finding.statement().isEmpty() || writesByKey(member)) && isOpen(member);
+                finding.order().isEmpty() && (!isOfSql(finding, member) || writesByKey(member)) && isOpen(member);
             case UnfencedClaim ->
-                finding.statement().isEmpty()
-                        ? model.callees(member).anyMatch(this::isUnseenService)
+                !isOfSql(finding, member)
+                        ? model.callees(member).anyMatch(each -> isUnseenService(each) || isOfUnseenJob(each))
                         : mayFollowLock(finding, member) && isOpen(member);
             case UnfencedInsert, UnverifiableEpoch, UnlockedRead ->
                 !tables.claims().isEmpty() && isOpen(member);
@@ -123,6 +122,18 @@ public final class OtherModules {
                 && (model.has(member, Effect.CHECKS) || !leavesView.get(member).isEmpty())
                 && body.syntax().calls().stream()
                         .noneMatch(call -> call.span().start() >= finding.end() && model.reachesDatabase(body, call));
+    }
+
+    private boolean isOfSql(Finding finding, Member member) {
+        return finding.statement().isPresent()
+                && (member.field().isPresent()
+                        || model.statementsIn(member).stream()
+                                .anyMatch(role -> role.rowWrite().isPresent()));
+    }
+
+    /** A method of the job's entity may test or change the locked row. */
+    private boolean isOfUnseenJob(Member member) {
+        return isUnseen(member) && model.sql.jobTableOf(member.className()).isPresent();
     }
 
     private boolean writesByKey(Member member) {
@@ -164,7 +175,10 @@ public final class OtherModules {
         boolean relies = !member.isCompiled()
                 && model.callees(member)
                         .anyMatch(callee -> isUnseen(callee)
-                                ? takesClaim(callee) || takesCallback(callee) || locksForCaller(member, callee)
+                                ? takesClaim(callee)
+                                        || takesCallback(callee)
+                                        || isOfUnseenJob(callee)
+                                        || locksForCaller(member, callee)
                                 : !leavesView.get(callee).isEmpty());
         return relies ? Set.of(true) : Set.of();
     }
