@@ -73,7 +73,7 @@ final class KotlinExceptions {
                                 .findAny()
                                 .isEmpty())
                         .flatMap(body.syntax()::consumer)
-                        .filter(query -> body.owner(query).startsWith("org.springframework.jdbc."))
+                        .filter(query -> PlainCalls.wrapsSqlExceptions(body.owner(query)))
                         .isPresent();
     }
 

@@ -166,7 +166,8 @@ public final class OtherModules {
         return !starts.isEmpty()
                 && starts.stream()
                         .allMatch(each -> each.isCompiled()
-                                || !leavesView.get(each).isEmpty()
+                                || (!tables.claims().isEmpty()
+                                        && !leavesView.get(each).isEmpty())
                                 || (!each.method().isPrivate() && (!each.hasBody() || entries.isUncalled(each))));
     }
 

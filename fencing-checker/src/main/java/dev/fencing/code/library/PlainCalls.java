@@ -36,6 +36,11 @@ public final class PlainCalls {
                 || (Containers.isSynchronous(type) && !isLazy(type));
     }
 
+    /** Whether the methods of a type turn a callback's {@code SQLException} into an unchecked one. */
+    public static boolean wrapsSqlExceptions(String type) {
+        return type.startsWith("org.springframework.jdbc.");
+    }
+
     /** Whether reading an object of a type may run any code. */
     public static boolean isLazy(String type) {
         return LAZY.matcher(type).matches();
