@@ -17,6 +17,7 @@ class Holders {
 
     @Transactional
     public void plain(Claim claim) {
+        String.valueOf(new Object() {});
         Job job = jobs.lock(claim.id()).orElseThrow();
         if (!job.isHeldBy(claim)) return;
         jdbc.update("UPDATE invoice SET total = 1 WHERE id = ?", claim.id());
@@ -159,6 +160,32 @@ class Holders {
                 (row, n) -> new Seen(row.getString(1), row.getInt("attempts")), claim.id());
         if (seen.epoch() != claim.attempt() || !seen.status().equals("RUNNING")) return;
         // expect: UnfencedWrite
+        jdbc.update("UPDATE invoice SET total = 1 WHERE id = ?", claim.id());
+    }
+
+    @Transactional
+    public void statusAsText(Claim claim) {
+        Job job = jobs.lock(claim.id()).orElseThrow();
+        if (!"RUNNING".equals(job.status) || job.attempts != claim.attempt()) return;
+        // expect: UnfencedAcknowledgement
+        job.setStatus(Job.Status.DONE);
+    }
+
+    @Transactional
+    public void readOnlyEntity(Claim claim) {
+        // expect: UnfencedAcknowledgement
+        jobs.readById(claim.id()).complete(claim);
+    }
+
+    @Transactional
+    public boolean onlyAsks(Claim claim) {
+        return jobs.lock(claim.id()).orElseThrow().getAttempts() == claim.attempt();
+    }
+
+    @Transactional
+    public void checksInSqlToo(Claim claim) {
+        if (jdbc.queryForObject("SELECT attempts FROM jobs WHERE id = ? FOR UPDATE", Integer.class, claim.id()) != claim.attempt()) return;
+        if (jdbc.update("UPDATE jobs SET status = 'DONE' WHERE id = ? AND attempts = ? AND status = 'RUNNING'", claim.id(), claim.attempt()) == 0) return;
         jdbc.update("UPDATE invoice SET total = 1 WHERE id = ?", claim.id());
     }
 }

@@ -72,4 +72,8 @@ interface Jobs extends JpaRepository<Job, Long> {
 
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     List<Job> findByStatusOrLeaseUntilBefore(Job.Status status, Instant now);
+
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    @org.springframework.data.jpa.repository.QueryHints(@jakarta.persistence.QueryHint(name = "org.hibernate.readOnly", value = "true"))
+    Job readById(long id);
 }

@@ -68,4 +68,13 @@ class Others {
         // expect: UnfencedAcknowledgement
         job.attempts = 0;
     }
+
+    public void rollsBackNoClaim(org.springframework.transaction.support.TransactionTemplate tx, Claims claims) {
+        Claim claim = tx.execute(status -> {
+            Claim won = claims.switched(1);
+            if (won == null) status.setRollbackOnly();
+            return won;
+        });
+        if (claim != null) holders.plain(claim);
+    }
 }

@@ -4,6 +4,10 @@ package dev.fencing.code.commit;
 enum Effect {
     /** It runs a statement, or begins or ends a transaction. */
     DATABASE,
+    /** It may do more to its caller's transaction than send statements whose failures it lets out. */
+    INTERFERES,
+/** It sends a statement that may commit, such as one with an unknown part. */
+MAY_COMMIT,
     /** It runs a claim check, or a query that was meant to be one. */
     CHECKS,
     /** It runs a write that has its claim check in the same statement. */

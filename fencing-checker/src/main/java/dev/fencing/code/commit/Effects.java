@@ -2,13 +2,19 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.models.orm.PersistenceContexts;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.resolve.View;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import java.util.EnumSet;
@@ -17,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Effect}s of a method and of all that it calls. Only those about checks need its SQL. */
@@ -26,6 +33,8 @@ final class Effects {
     private final Summary ofCalls = new Summary(this::ofCalls);
     private final Summary ofStatements = new Summary(this::ofStatements);
     private final Summary ofEntities = new Summary(this::ofEntities);
+    private final Summary ofControl = new Summary(this::ofControl);
+    private final Summary ofWrites = new Summary(this::ofWrites);
     private @Nullable Set<Member> aboveChecks;
 
     Effects(TransactionModel model) {
@@ -61,14 +70,15 @@ final class Effects {
         return switch (effect) {
             case DATABASE, SNEAKS, READS_CONTEXT -> ofCalls;
             case LOADS_JOBS -> ofEntities;
-            case CHECKS, BYPASSES_ENTITIES, LOCKS_JOBS, LOCKS_KEY, CHECKS_IN_WRITE, READS_JOBS, ENQUEUES, UNSEEN ->
-                ofStatements;
+            case INTERFERES, MAY_COMMIT -> ofControl;
+            case CHECKS_IN_WRITE -> ofWrites;
+            case CHECKS, BYPASSES_ENTITIES, LOCKS_JOBS, LOCKS_KEY, READS_JOBS, ENQUEUES, UNSEEN -> ofStatements;
         };
     }
 
     /** Whether a method itself sends a write that has a claim check in its condition. */
     boolean checksInOwnWrite(Member member) {
-        return ofStatements.own(member).contains(Effect.CHECKS_IN_WRITE);
+        return hasItself(member, Effect.CHECKS_IN_WRITE);
     }
 
     private Set<Effect> ofCalls(Member member) {
@@ -122,8 +132,6 @@ final class Effects {
             }
             if (model.sql.savesJob(body, call)) {
                 found.add(Effect.ENQUEUES);
-            } else if (passesCheckedWrite(body, call)) {
-                found.add(Effect.CHECKS_IN_WRITE);
             }
         }
         if (View.of(model.module()) == View.ONE_MODULE && statements.isEmpty() && isUnseen(member)) {
@@ -140,10 +148,103 @@ final class Effects {
                 .orElse(Set.of());
     }
 
+    private Set<Effect> ofControl(Member member) {
+if (interferes(member)) { return Set.of(Effect.INTERFERES); }
+else if (!hasItself(member, Effect.DATABASE) || withPassedSql(member).noneMatch(StatementRole::mayCommit)) { return Set.of(); }
+// Only following the call shows which SQL a helper is given.
+return Set.of(model.statementsIn(member).contains(StatementRole.UNKNOWN) && !withPassedSql(member).allMatch(StatementRole::mayCommit) ? Effect.INTERFERES : Effect.MAY_COMMIT);
+}
+
+private boolean interferes(Member member) {
+        if (!has(member, Effect.DATABASE)) {
+            return !member.isCompiled() && !member.method().isVoid() && model.buffers.areReadBy(member);
+        }
+        TypedBody body = model.graph.body(member);
+        BodySyntax syntax = body.syntax();
+        ProxyAdvice advice = model.advice(member);
+        return (member.isCompiled() && member.hasBody())
+                || advice.isInterceptedInside()
+                || advice.isInterceptedOutside()
+                || advice.isAsynchronous()
+                || advice.isJdbiTransaction()
+                || advice.transaction()
+                        .filter(each -> !each.propagation().joins()
+                                && model.isEntity(new TypeScope(model.module(), member)
+                                        .result(member.method())
+                                        .content()
+                                        .name()))
+                        .isPresent()
+                || model.buffers.areReadBy(member)
+                || syntax.calls().stream()
+                        .anyMatch(call -> model.sql.controls(body, call)
+                                || model.wiring().isTemplateCall(body, call)
+                                || call.name().equals("setRollbackOnly")
+                                || (StatementApis.keepsConnection(body.type(call).name()) && !body.owner(call).startsWith("org.springframework.jdbc.core."))
+                                || PersistenceContexts.isFlushedBy(body, call)
+                                || PersistenceContexts.isClearedBy(body, call)
+                                || EntityLocking.reloads(call.name())
+                                || ((model.usesDatabase(body, call)
+                                                || model.calleesAt(member, call)
+                                                        .anyMatch(each -> has(each, Effect.DATABASE)))
+                                        && (mayBeSwallowed(body, call)
+                                                || syntax.nodes(Statement.Try.class)
+                                                        .anyMatch(each ->
+                                                                each.span().contains(call.span())))))
+                || withPassedSql(member)
+                        .anyMatch(each -> each.locksClaims()
+                                || each.flaw().isPresent());
+    }
+
+    /** Collections, streams and the templates of Spring let the exceptions of their callbacks out. */
+    private static boolean mayBeSwallowed(TypedBody body, Expression.Call call) {
+        BodySyntax syntax = body.syntax();
+        return syntax.expressions().stream()
+                .filter(each -> each.span().contains(call.span())
+                        && (Trees.isFunction(each)
+                                || (each instanceof Expression.New made
+                                        && made.body().isPresent())))
+                .anyMatch(closure -> syntax.consumer(closure)
+                        .map(body::owner)
+                        .filter(owner -> owner.matches(
+                                "java\\.util\\.(stream\\.)?[A-Z]\\w*|org\\.springframework\\.jdbc\\.core\\..*"))
+                        .isEmpty());
+    }
+
+    /** Returns the statements of a method. Those of a helper may be given by its callers. */
+    private Stream<StatementRole> withPassedSql(Member member) {
+        List<StatementRole> own = model.statementsIn(member);
+        TypedBody body = model.graph.body(member);
+        return !own.contains(StatementRole.UNKNOWN) || !member.hasBody()
+                ? own.stream()
+                : model.links().to(member).stream()
+                        .flatMap(link -> body.syntax().calls().stream()
+                                .filter(call -> body.targets(call).isEmpty() && model.usesDatabase(body, call))
+                                .flatMap(call ->
+                                        model
+                                                .sql
+                                                .of(
+                                                        body,
+                                                        call,
+                                                        List.of(new Position(
+                                                                link.caller(),
+                                                                link.call().span())))
+                                                .stream()))
+                        .map(ExecutedSql.Sql::role);
+    }
+
     private Set<Effect> ofEntities(Member member) {
         TypedBody body = model.graph.body(member);
         return body.syntax().calls().stream().anyMatch(call -> model.jobLoads.mayLoad(body, call))
                 ? Set.of(Effect.LOADS_JOBS)
+                : Set.of();
+    }
+
+    /** This also evaluates the callers of SQL helpers, so it is kept apart from the other effects of statements. */
+    private Set<Effect> ofWrites(Member member) {
+        TypedBody body = model.graph.body(member);
+        return ofStatements.own(member).contains(Effect.CHECKS_IN_WRITE)
+                        || body.syntax().calls().stream().anyMatch(call -> passesCheckedWrite(body, call))
+                ? Set.of(Effect.CHECKS_IN_WRITE)
                 : Set.of();
     }
 

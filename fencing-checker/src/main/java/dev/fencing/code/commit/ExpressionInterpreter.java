@@ -155,6 +155,10 @@ record ExpressionInterpreter(Interpreter run) {
         } else if (code instanceof Expression.Operation operation) {
             return run.tests
                     .operation(frame, operation, parts, state)
+                    .or(() ->
+                            operator.matches("[=!]=") && parts.get(1).constant().equals(Constant.NULL)
+                                    ? RolledBackClaims.testsAbsence(parts.get(0), operator.equals("=="), state)
+                                    : Optional.empty())
                     .orElseGet(() -> List.of(computed(frame, code, parts, run.tests.usedOtherwise(parts, state))));
         }
         return List.of(computed(frame, code, parts, state));

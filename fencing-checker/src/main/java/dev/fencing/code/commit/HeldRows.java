@@ -14,12 +14,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -67,7 +70,9 @@ public final class HeldRows {
      */
     public Map<Span, Outcome<RowStatement>> ofEntities(Member member, Function<Member, Map<Span, Change>> changes) {
         if (!entities.containsKey(member)) {
-            Set<Member> chain = model.links().above(Stream.of(member));
+            Set<Member> chain = chainOf(member);
+            Predicate<Member> mayProve = withLock(
+                    member, chain, each -> model.has(each, Effect.LOCKS_JOBS) || model.has(each, Effect.CHECKS));
             Map<Member, EntityProof> runs = new HashMap<>();
             Map<Span, Outcome<RowStatement>> all = new LinkedHashMap<>();
             Function<Member, EntityProof> run = root ->
@@ -75,10 +80,9 @@ public final class HeldRows {
             for (Span site : changes.apply(member).keySet()) {
                 Outcome<EntityProof> proofs = climb(
                         member,
+                        chain,
                         Set.of(site),
-                        root -> Optional.of(root)
-                                .filter(each -> model.has(each, Effect.LOCKS_JOBS) || model.has(each, Effect.CHECKS))
-                                .map(run));
+                        root -> Optional.of(root).filter(mayProve).map(run));
                 // A caller's transaction goes on after the proved method has returned.
                 Optional<Gap> gap = proofs.gap()
                         .or(() -> chain.stream()
@@ -109,13 +113,15 @@ public final class HeldRows {
         List<Object> key = List.of(member, calls, needsRow);
         // A question that comes up again while it is being answered proves nothing.
         if (statements.putIfAbsent(key, RowLock.NONE) == null) {
-            Set<Member> chain = model.links().above(Stream.of(member));
+            Set<Member> chain = chainOf(member);
+            Predicate<Member> mayProve = withLock(member, chain, each -> model.has(each, Effect.CHECKS));
             Set<Span> sites = calls.isEmpty() ? Set.of(member.method().span()) : calls;
             climb(
                             member,
+                            chain,
                             sites,
                             root -> Optional.of(root)
-                                    .filter(each -> model.has(each, Effect.CHECKS))
+                                    .filter(mayProve)
                                     .map(each -> run(new StatementProof(model, member, chain, sites, needsRow), root)))
                     .found()
                     .stream()
@@ -126,6 +132,38 @@ public final class HeldRows {
         return statements.getOrDefault(key, RowLock.NONE);
     }
 
+    /**
+     * Returns a member and its callers, up to those that start it on another thread, where no transaction of theirs is
+     * open.
+     */
+    private Set<Member> chainOf(Member member) {
+        Set<Member> onThread = model.jobLoads.onThread(member);
+        return Stream.concat(
+                        onThread.stream(),
+                        onThread.stream()
+                                .flatMap(each -> model.links().to(each).stream())
+                                .map(Links.Link::caller))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Selects the methods from which a lock can be in the same transaction as the code of a member. */
+    private Predicate<Member> withLock(Member member, Set<Member> chain, Predicate<Member> locks) {
+        List<Member> around = chain.stream()
+                .filter(each -> each.hasBody()
+                        && (each.equals(member)
+                                ? model.mayBegin(each)
+                                : model.links().from(each).stream()
+                                        .anyMatch(link -> chain.contains(link.callee())
+                                                && model.mayBeginAround(each, link.call()))))
+                .toList();
+        Set<Member> aboveAny = model.links()
+                .above(around.stream()
+                        .filter(each -> model.advice(each).transaction().isPresent()));
+        Set<Member> aboveLock = model.links().above(around.stream().filter(locks));
+        // Without Spring, any helper may have begun the transaction.
+        return root -> aboveLock.contains(root) || (!aboveAny.contains(root) && locks.test(root));
+    }
+
     private <T extends RowProof> T run(T proof, Member root) {
         Interpreter.run(model, proof, root, model.passage(root));
         return proof;
@@ -134,7 +172,8 @@ public final class HeldRows {
     /**
      * The gap is that of the nearest method that begins a transaction, because the methods below it lack one anyway.
      */
-    private <T extends RowProof> Outcome<T> climb(Member member, Set<Span> sites, Function<Member, Optional<T>> run) {
+    private <T extends RowProof> Outcome<T> climb(
+            Member member, Set<Member> chain, Set<Span> sites, Function<Member, Optional<T>> run) {
         Links links = model.links();
         List<T> all = new ArrayList<>();
         Map<Boolean, Gap> gaps = new HashMap<>();
@@ -153,6 +192,7 @@ public final class HeldRows {
             }
             gaps.putIfAbsent(next.hasBody() && model.mayBegin(next), gap.orElse(Gap.NO_CHECK));
             if (links.to(next).isEmpty()
+                    || !links.to(next).stream().map(Links.Link::caller).allMatch(chain::contains)
                     || EntryPoints.of(model.graph).mayHaveUnseenCaller(next)
                     || (next.hasBody() && EntryPoints.of(model.graph).of(next).isPresent())) {
                 all.clear();

@@ -301,7 +301,10 @@ final class Interpreter {
         State start = new State(
                 state.values(),
                 Map.of(ConnectionId.CALLER, Transaction.begin(false).check(Set.of(ClaimId.OF_CALLER))),
-                state.marks(),
+                (state.isInTransaction()
+                                ? state.unmarked(Mark.CallerHasNoTransaction.class::isInstance)
+                                : state.marked(new Mark.CallerHasNoTransaction()))
+                        .marks(),
                 state.position());
         List<State> ends = new ArrayList<>();
         int loads = loaded.count();

@@ -84,6 +84,7 @@ public final class JavaChecks {
                                 search,
                                 member,
                                 model.advice(member).isPresent() ? Passage.ALWAYS : Passage.NEVER);
+                        search.dropUnused();
                         searches.put(member, search);
                     }
                 }
@@ -118,6 +119,34 @@ public final class JavaChecks {
         private final Set<Identity.Step> assigned = new HashSet<>();
         private final Map<Position, Span> roots = new HashMap<>();
         private boolean isComplete;
+        private boolean checksInSql;
+        private boolean mayWrite;
+
+        /**
+         * A comparison that only informs, as beside a check in SQL, is no step of the protocol. No proof relies on it
+         * then.
+         */
+        void dropUnused() {
+            if (!mayWrite
+                    || (checksInSql
+                            && conditions.stream().allMatch(each -> each.tests().size() == 1))) {
+                restart();
+            }
+        }
+
+        @Override
+        public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+            checksInSql |= !checked.isEmpty();
+            mayWrite |= statement.texts().stream().noneMatch(each -> each.role().readsClaims());
+            return result;
+        }
+
+        @Override
+        public void handedOver(SourceCalls.Invocation call) {
+            mayWrite |= (!call.body().syntax().isUsed(call.call())
+                            && !call.body().types().callees().logs(call.call()))
+                    || call.targets().stream().anyMatch(each -> model.has(each, Effect.DATABASE));
+        }
 
         boolean isSound() {
             return isComplete && Collections.disjoint(read, assigned);
@@ -148,6 +177,7 @@ public final class JavaChecks {
         @Override
         public void assigned(KnownField field) {
             assigned.add(Identity.Step.of(field));
+            mayWrite = true;
         }
 
         @Override

@@ -152,7 +152,7 @@ final class JobLoads {
                                 loop.span().contains(one.span()) && loop.span().contains(other.span()));
     }
 
-    private Set<Member> onThread(Member member) {
+    Set<Member> onThread(Member member) {
         return Worklist.closure(List.of(member), next -> callsOnThread(next).map(Links.Link::caller));
     }
 

@@ -23,6 +23,10 @@ record LibraryCalls(Interpreter run) {
                 .or(() -> new RowCalls(run).call(call, state))
                 .or(() -> new InPlaceCallbacks(run).call(call, state))
                 .or(() -> known(call, state))
+                .or(() -> call.name().equals("isEmpty") || call.name().equals("isPresent")
+                        ? RolledBackClaims.testsAbsence(
+                                call.receiver(), call.name().equals("isEmpty"), state)
+                        : Optional.empty())
                 .orElseGet(() -> unknown(call, state));
     }
 

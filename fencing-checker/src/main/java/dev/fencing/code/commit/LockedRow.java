@@ -44,6 +44,9 @@ record LockedRow(Set<Fact> facts, Set<Site> sites, Map<String, String> others) {
     /** The object may differ from the row. */
     record Stale(Gap why) implements Fact {}
 
+    /** JPA writes no change of the entity. */
+    record ReadOnly(Gap why) implements Fact {}
+
     /** Further changes of the entity are not written. */
     record Detached(Gap why) implements Fact {}
 

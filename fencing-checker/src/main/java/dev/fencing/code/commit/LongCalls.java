@@ -21,7 +21,7 @@ final class LongCalls {
                 goal.getClass(),
                 call.body().member(),
                 arguments.stream().map(Tracked::constant).toList(),
-                state.transactions().isEmpty());
+                state.isInTransaction());
         Budget.spend(exhausting.contains(key) ? Budget.MAX_STEPS + 1 : 0);
         long before = Budget.spent();
         try {

@@ -33,6 +33,9 @@ sealed interface Mark {
     /** That transaction has been rolled back. */
     record RolledBack() implements Mark {}
 
+    /** The code is a callback, and no transaction was open where it was handed over. */
+    record CallerHasNoTransaction() implements Mark {}
+
     /** A check of this claim has found no row. */
     record Missed(ClaimId claim) implements Mark {}
 

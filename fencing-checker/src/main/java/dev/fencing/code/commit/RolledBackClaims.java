@@ -7,6 +7,7 @@ import dev.fencing.table.ClaimTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -93,5 +94,18 @@ final class RolledBackClaims implements Goal {
                             "This uses the epoch of a claim that may have been rolled back. The next claim of the job gets the same epoch, so a stale worker would change its successor's row.",
                             "Commit the claim in a transaction of its own before the work begins, or take its epoch from a sequence."));
         }
+    }
+
+    /** Splits a path on a test whether a claim has returned nothing. If so, a rollback undoes no claim. */
+    static Optional<List<State.Result>> testsAbsence(Tracked value, boolean ifAbsent, State state) {
+        boolean isResult = value.has(Tracked.Taint.UNCOMMITTED)
+                && value.exact()
+                && !value.constant().isKnown()
+                && value.identity().filter(each -> each.path().isEmpty()).isPresent();
+        return isResult
+                ? Optional.of(List.of(
+                        RowTests.answer(state.unmarked(Mark.Uncommitted.class::isInstance), ifAbsent),
+                        RowTests.answer(state, !ifAbsent)))
+                : Optional.empty();
     }
 }

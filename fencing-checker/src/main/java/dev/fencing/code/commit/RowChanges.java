@@ -74,6 +74,7 @@ record RowChanges(Interpreter run) {
                             : frame.scope().doubt().orElse(RowGaps.UNKNOWN_ENTITY),
                     before);
         }
+        known.all(LockedRow.ReadOnly.class).forEach(each -> fail(sites, each.why(), before));
         known.all(LockedRow.Detached.class).forEach(each -> fail(sites, each.why(), before));
 
         ConnectionId connection = before.connectionOf(own.row());

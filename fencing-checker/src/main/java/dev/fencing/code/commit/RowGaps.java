@@ -72,6 +72,12 @@ final class RowGaps {
                 "the call at " + at.describe() + " may detach or reload the job, so that its change is lost", FLUSH);
     }
 
+    static Gap readOnly(Position at) {
+        return new Gap(
+                "the query at " + at.describe() + " loads the job as read-only, so its change is never written",
+                "Remove that hint.");
+    }
+
     static Gap handedOver(Position at) {
         return new Gap(
                 "the code at " + at.describe() + " may change the locked job, or its list, in a way that is not known",

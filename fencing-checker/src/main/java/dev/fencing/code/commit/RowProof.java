@@ -29,7 +29,7 @@ abstract class RowProof implements Goal {
     private final Map<Span, Gap> gaps = new HashMap<>();
     private @Nullable Gap limit;
 
-    /** {@code chain} has the member with the sites, and all methods that lead to it. */
+    /** {@code chain} has the member with the sites, and the methods that lead to it on its thread. */
     RowProof(TransactionModel model, Member member, Set<Member> chain) {
         this.model = model;
         this.member = member;

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.code.entity.LateLocks;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.StaticType;
@@ -207,8 +208,11 @@ final class RowQueries {
     }
 
     private State.Result start(
-            Sent statement, RowSource source, List<Tracked> key, LockedRow known, State.Result result) {
+            Sent statement, RowSource source, List<Tracked> key, LockedRow first, State.Result result) {
         SourceCalls.Invocation call = statement.call();
+        LockedRow known = source.isManaged() && new LateLocks(run.model.graph).mayLoadReadOnly(call.body(), call.call())
+                ? first.with(new LockedRow.ReadOnly(RowGaps.readOnly(call.position())))
+                : first;
         int row = number(statement, source);
         Optional<Gap> stale = !source.isManaged()
                 ? Optional.empty()

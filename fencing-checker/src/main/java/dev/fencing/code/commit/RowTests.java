@@ -139,6 +139,18 @@ record RowTests(Interpreter run) {
                     equality == Equality.EQUALS_OR_BOTH_NULL && !hasPrimitive,
                     state);
         }
+        if (!isByValue
+                && mapping(column).isStatus(column.attribute())
+                && other.constant().isKnown()
+                && operands.stream()
+                        .map(frame.body()::type)
+                        .allMatch(each -> each.isKnown() && !each.guessed() && !each.isAny())) {
+            // An enum never equals a string, so no job would finish.
+            return Optional.of(List.of(state.withRow(
+                            column.row(),
+                            each -> each.spoiled(RowGaps.otherEquality(new Position(frame.member(), test.span()))))
+                    .giving(Tracked.UNKNOWN)));
+        }
         return isByValue ? isAmong(values.get(own), List.of(other.constant()), state) : Optional.empty();
     }
 

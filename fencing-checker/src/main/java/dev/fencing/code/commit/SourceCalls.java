@@ -199,8 +199,7 @@ record SourceCalls(Interpreter run) {
         Frame frame = invocation.frame();
         State state = before;
         for (Member callee : run.model.indirectCallees(frame.body(), invocation.call())) {
-            if (run.goal.isReachedFrom(callee)
-                    || (!state.transactions().isEmpty() && run.model.has(callee, Effect.DATABASE))) {
+            if (run.goal.isReachedFrom(callee) || (state.isInTransaction() && run.model.has(callee, Effect.DATABASE))) {
                 List<Tracked> given =
                         Collections.nCopies(callee.method().parameters().size(), Tracked.from(invocation.operands()));
                 state = run.detached(frame, invocation.span(), state, false, (inner, start) -> {
@@ -228,17 +227,47 @@ record SourceCalls(Interpreter run) {
                 state,
                 (inner, self, start) -> isStatement
                         ? run.database.declared(invocation.in(inner, self), target, start)
-                        : body(invocation.in(inner, self), target, start));
+                        : onlySends(invocation, target, start)
+                                ? sent(invocation.in(inner, self), target, start)
+                                : body(invocation.in(inner, self), target, start));
     }
 
     private boolean isFollowed(Invocation invocation, Member target, State state) {
+        return matters(invocation, target, state)
+                || (run.goal.followsDatabase() && state.isInTransaction() && run.model.has(target, Effect.DATABASE));
+    }
+
+    /**
+     * Whether a callee can count as one statement. While a write waits for its check, the exact exceptions matter too.
+     */
+    private boolean onlySends(Invocation invocation, Member target, State state) {
+        return !matters(invocation, target, state)
+                && state.transactions().values().stream()
+                        .flatMap(Transaction::unchecked)
+                        .findAny()
+                        .isEmpty()
+                && !(run.followsRows && run.model.has(target, Effect.LOADS_JOBS))
+                && !run.model.has(target, Effect.INTERFERES);
+    }
+
+    private List<State.Result> sent(Invocation invocation, Member target, State entry) {
+State state = run.model.has(target, Effect.MAY_COMMIT) ? run.mayCommit(entry, Gap.mayCommit("a statement of " + Gap.name(target))) : entry;
+        State failed = state.updateAll(Transaction::restarted);
+        invocation.frame().exits().raise(failed, Thrown.OF_DATABASE);
+        run.model.thrownBy(target).forEach(type -> invocation.frame().exits().raise(failed, Thrown.anyOf(type)));
+        return opaque(invocation, target, state);
+    }
+
+    /** Whether a callee has a part in the proof, apart from the statements that it sends. */
+    private boolean matters(Invocation invocation, Member target, State state) {
         TransactionModel model = run.model;
         List<Statement> code =
                 target.method().body().map(Statement.Block::statements).orElse(List.of());
-        boolean isTested = invocation
-                .positions()
-                .anyMatch(i -> invocation.arguments().get(i).constant().mayTellResult()
-                        && !(invocation.call().arguments().get(i) instanceof Expression.Value));
+        boolean isTested = !(target.isConstructor() && model.module().isThrown(target.className()))
+                && invocation
+                        .positions()
+                        .anyMatch(i -> invocation.arguments().get(i).constant().mayTellResult()
+                                && !(invocation.call().arguments().get(i) instanceof Expression.Value));
         boolean givesClaim = !model.claims(target)
                 && !invocation.name().equals(BodySyntax.CONSTRUCTOR)
                 && !isGetter(invocation, target)
@@ -246,13 +275,13 @@ record SourceCalls(Interpreter run) {
                         || (!target.method().isVoid() && model.claimMethods().areReachedFrom(target)));
         boolean hasSites = !invocation.sites().isEmpty()
                 || !invocation.frame().call().sites().isEmpty();
-        boolean isInUse = !state.transactions().isEmpty() || hasSites;
+        boolean isInUse = state.isInTransaction() || hasSites;
         return run.goal.isReachedFrom(target)
                 || run.goal.needs(target, state)
                 || givesClaim
                 || (invocation.operands().stream().anyMatch(run.rows::matters) && !isGetter(invocation, target))
                 || (run.goal.followsDatabase()
-                        && ((isInUse && model.has(target, Effect.DATABASE))
+                        && ((hasSites && model.has(target, Effect.DATABASE))
                                 || (isInUse && isTested)
                                 || (hasSites && run.goal.needsStores())
                                 || (!code.isEmpty() && code.get(code.size() - 1) instanceof Statement.Throw)

@@ -144,6 +144,13 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
         return Optional.ofNullable(transactions.get(connection));
     }
 
+    /** Whether a statement can affect a transaction that the proof follows. */
+    boolean isInTransaction() {
+        return transactions.keySet().stream()
+                .anyMatch(each ->
+                        !each.equals(ConnectionId.CALLER) || !marks.contains(new Mark.CallerHasNoTransaction()));
+    }
+
     List<Integer> rows() {
         return transactions.values().stream()
                 .flatMap(each -> each.rows().keySet().stream())

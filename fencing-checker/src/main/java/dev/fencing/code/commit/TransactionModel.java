@@ -11,6 +11,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
@@ -244,6 +245,19 @@ public final class TransactionModel {
     /** Whether a method may begin a transaction, itself or through a helper that takes a callback. */
     boolean mayBegin(Member member) {
         return beginning.computeIfAbsent(member, key -> mayBegin(member, graph.body(member)));
+    }
+
+    /** Whether one of its calls may be inside that transaction. */
+    boolean mayBeginAround(Member member, Expression.Call call) {
+        TypedBody body = graph.body(member);
+        BodySyntax syntax = body.syntax();
+        return advice(member).transaction().isPresent()
+                || advice(member).isJdbiTransaction()
+                || syntax.calls().stream().anyMatch(each -> sql.controls(body, each))
+                || (syntax.isReference(call) && mayBegin(member))
+                || syntax.enclosingClosures(call)
+                        .anyMatch(each ->
+                                mayBegin(member) || syntax.consumer(each).isEmpty());
     }
 
     private boolean mayBegin(Member member, TypedBody body) {

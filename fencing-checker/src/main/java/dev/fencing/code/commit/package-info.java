@@ -26,6 +26,11 @@
  *   <li>No exception leads past the check to a commit: {@link dev.fencing.code.commit.Failures}.
  *   <li>All of this holds for every method that a call may run: {@link dev.fencing.code.commit.SourceCalls}.
  * </ol>
+ *
+ * <p>A row that is locked, tested and changed in Java is one statement. {@link dev.fencing.code.commit.RowQueries}
+ * starts a {@link dev.fencing.code.commit.LockedRow}, {@link dev.fencing.code.commit.RowTests} adds its condition, and
+ * {@link dev.fencing.code.commit.RowChanges} its assignments. {@link dev.fencing.code.commit.EntityProof} and
+ * {@link dev.fencing.code.commit.JavaChecks} hand the result to the rules for SQL.
  */
 @NullMarked
 package dev.fencing.code.commit;

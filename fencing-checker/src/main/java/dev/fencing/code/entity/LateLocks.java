@@ -104,6 +104,38 @@ public record LateLocks(CallGraph graph) {
         return joins ? because("an eager association", "use a query with @Lock") : ofMapping(entity);
     }
 
+    /**
+     * Whether a hint or a setting may make the entities of a query read-only, so that their changes are never written.
+     */
+    public boolean mayLoadReadOnly(TypedBody body, Expression.Call call) {
+        Stream<Mention> declared = body.targets(call).stream()
+                .flatMap(method -> graph.inheritedAnnotations(method)
+                        .filter(each -> each.is("QueryHints"))
+                        .flatMap(each -> each.value("value").stream())
+                        .flatMap(hints -> Trees.elements(hints).stream())
+                        .flatMap(each -> each instanceof Expression.Annotated hint
+                                ? hint.annotation().value("name").stream()
+                                : Stream.empty())
+                        .map(name -> new Mention(method, name)));
+        List<Mention> steps =
+                body.targets(call).isEmpty() ? settings(body, call).toList() : List.of();
+        Stream<Mention> set = steps.stream()
+                .filter(step -> Trees.methodOf(step.at()).equals("setHint"))
+                .flatMap(step -> ((Expression.Call) step.at())
+                        .arguments().stream().limit(1).map(name -> new Mention(step.member(), name)));
+        return Stream.concat(
+                        steps.stream().map(step -> Trees.methodOf(step.at())),
+                        Stream.concat(declared, set)
+                                .flatMap(name -> Stream.concat(
+                                        graph
+                                                .module()
+                                                .strings(
+                                                        name.at(), name.member().in())
+                                                .stream(),
+                                        Stream.of(Trees.nameOf(name.at())))))
+                .anyMatch(each -> each.matches("(?i).*read_?only"));
+    }
+
     /** Judges the joins that every query of an entity has. */
     public Optional<String> ofMapping(Entity entity) {
         List<Entity> classes = Entities.of(graph.module()).below(entity.className());

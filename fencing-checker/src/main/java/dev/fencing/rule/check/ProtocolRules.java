@@ -13,6 +13,7 @@ import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
@@ -47,9 +48,17 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
         Tokens where = query.where();
         // A holder's query compares the epoch, and a negation names the statuses that do not wait.
         if (readsTable
+                && !where.isEmpty()
                 && !where.hasAny("<>", "!=", "NOT")
                 && where.list().stream().map(where::nameOf).noneMatch(table.epochColumn()::equals)) {
-            protocols.addPoll(name(), literals(where, setting));
+            // Tracing a bound value is expensive, so only those beside the status are asked for.
+            protocols.addPoll(
+                    name(),
+                    BooleanExpression.conjuncts(where).stream()
+                            .filter(part ->
+                                    part.list().stream().map(part::nameOf).anyMatch(table.statusColumn()::equals))
+                            .flatMap(part -> literals(part, setting).stream())
+                            .toList());
         }
     }
 

@@ -38,7 +38,7 @@ record DroppedAnswers(
             return;
         }
         for (Expression call : body.callsInOrder()) {
-            if (isOfLock(call) && !last.endsJob(body, call)) {
+            if (isOfLock(call) && last.hasDependentWork(body, call)) {
                 body.report(
                         Rule.FencedResultIgnored,
                         call.span(),

@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.cfg.Taint;
@@ -13,6 +14,7 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
@@ -112,9 +114,34 @@ public final class LastAcknowledgements {
                                                                 .containsKey(Names.snakeCase(Names.simple(name))))));
     }
 
-    /** Whether nothing commits with a call, and no work of its job follows it. */
-    boolean endsJob(MethodState body, Expression call) {
-        return endsAfter(body, call, new Passed(false, false, false));
+    /** Whether something may commit with a call, or work follows it in its iteration, here or in a caller. */
+    boolean hasDependentWork(MethodState body, Expression call) {
+        if (endsAfter(body, call, new Passed(false, false, false))) {
+            return false;
+        }
+        Worklist<Mention> pending = Worklist.of(List.of(new Mention(body.types().member(), call)));
+        for (Mention each : pending) {
+            MethodState in = each.member().equals(body.types().member())
+                    ? body
+                    : work.bodyOf(each.member()).orElse(null);
+            if (in == null
+                    || new DeclaredTransactions(graph).written(each.member()).isPresent()
+                    || callAt(in, each.at().span())
+                            .map(own ->
+                                    in.types().syntax().enclosingClosure(own).isPresent()
+                                            || hasWorkInIteration(in, own))
+                            .orElse(true)) {
+                return true;
+            }
+            if (in.types()
+                    .syntax()
+                    .nodes(Statement.Loop.class)
+                    .noneMatch(loop -> loop.over().isPresent()
+                            && loop.body().span().contains(each.at().span()))) {
+                Links.of(graph).to(each.member()).forEach(link -> pending.add(new Mention(link.caller(), link.call())));
+            }
+        }
+        return false;
     }
 
     /** Whether work follows a call in its iteration, callback or method. */
