@@ -161,4 +161,18 @@ class Holders {
         // expect: UnfencedWrite
         jdbc.update("UPDATE invoice SET total = 1 WHERE id = ?", claim.id)
     }
+
+    @Transactional
+    fun statusAsText(claim: Claim) {
+        val job = jobs.lock(claim.id).orElseThrow()
+        if (!"RUNNING".equals(job.status) || job.attempts != claim.attempt) return
+        // expect: UnfencedAcknowledgement
+        job.status = Job.Status.DONE
+    }
+
+    @Transactional
+    fun readOnlyEntity(claim: Claim) {
+        // expect: UnfencedAcknowledgement
+        jobs.readById(claim.id).complete(claim)
+    }
 }

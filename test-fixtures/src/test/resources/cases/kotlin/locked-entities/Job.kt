@@ -65,4 +65,8 @@ interface Jobs : JpaRepository<Job, Long> {
 
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     fun findByStatusOrLeaseUntilBefore(status: Job.Status, now: Instant): List<Job>
+
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    @org.springframework.data.jpa.repository.QueryHints(jakarta.persistence.QueryHint(name = "org.hibernate.readOnly", value = "true"))
+    fun readById(id: Long): Job
 }

@@ -6,8 +6,8 @@ enum Effect {
     DATABASE,
     /** It may do more to its caller's transaction than send statements whose failures it lets out. */
     INTERFERES,
-/** It sends a statement that may commit, such as one with an unknown part. */
-MAY_COMMIT,
+    /** It sends a statement that may commit, such as one with an unknown part. */
+    MAY_COMMIT,
     /** It runs a claim check, or a query that was meant to be one. */
     CHECKS,
     /** It runs a write that has its claim check in the same statement. */

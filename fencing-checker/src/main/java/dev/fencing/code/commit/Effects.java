@@ -4,6 +4,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.library.SpringJdbc;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.models.orm.PersistenceContexts;
 import dev.fencing.code.resolve.Member;
@@ -35,6 +36,7 @@ final class Effects {
     private final Summary ofEntities = new Summary(this::ofEntities);
     private final Summary ofControl = new Summary(this::ofControl);
     private final Summary ofWrites = new Summary(this::ofWrites);
+    private final Map<Member, Boolean> helpers = new HashMap<>();
     private @Nullable Set<Member> aboveChecks;
 
     Effects(TransactionModel model) {
@@ -149,13 +151,31 @@ final class Effects {
     }
 
     private Set<Effect> ofControl(Member member) {
-if (interferes(member)) { return Set.of(Effect.INTERFERES); }
-else if (!hasItself(member, Effect.DATABASE) || withPassedSql(member).noneMatch(StatementRole::mayCommit)) { return Set.of(); }
-// Only following the call shows which SQL a helper is given.
-return Set.of(model.statementsIn(member).contains(StatementRole.UNKNOWN) && !withPassedSql(member).allMatch(StatementRole::mayCommit) ? Effect.INTERFERES : Effect.MAY_COMMIT);
-}
+        if (interferes(member)) {
+            return Set.of(Effect.INTERFERES);
+        }
+        List<StatementRole> roles =
+                has(member, Effect.DATABASE) ? withPassedSql(member).toList() : List.of();
+        boolean passesSqlOn = roles.contains(StatementRole.UNKNOWN)
+                && model.callee(member).parameterTypes().stream().anyMatch(Names::isTextType);
+        if (passesSqlOn
+                || roles.stream()
+                        .anyMatch(each -> each.locksClaims() || each.flaw().isPresent())) {
+            return Set.of(Effect.INTERFERES);
+        }
+        return roles.stream().anyMatch(StatementRole::mayCommit) ? Set.of(Effect.MAY_COMMIT) : Set.of();
+    }
 
-private boolean interferes(Member member) {
+    /** Whether a method executes SQL that only its callers show. */
+    boolean runsGivenSql(Member member) {
+        return helpers.computeIfAbsent(
+                member,
+                key -> member.hasBody()
+                        && hasItself(member, Effect.DATABASE)
+                        && model.statementsIn(member).contains(StatementRole.UNKNOWN));
+    }
+
+    private boolean interferes(Member member) {
         if (!has(member, Effect.DATABASE)) {
             return !member.isCompiled() && !member.method().isVoid() && model.buffers.areReadBy(member);
         }
@@ -179,7 +199,9 @@ private boolean interferes(Member member) {
                         .anyMatch(call -> model.sql.controls(body, call)
                                 || model.wiring().isTemplateCall(body, call)
                                 || call.name().equals("setRollbackOnly")
-                                || (StatementApis.keepsConnection(body.type(call).name()) && !body.owner(call).startsWith("org.springframework.jdbc.core."))
+                                || (StatementApis.keepsConnection(
+                                                body.type(call).name())
+                                        && !SpringJdbc.isOfCore(body.owner(call)))
                                 || PersistenceContexts.isFlushedBy(body, call)
                                 || PersistenceContexts.isClearedBy(body, call)
                                 || EntityLocking.reloads(call.name())
@@ -189,10 +211,7 @@ private boolean interferes(Member member) {
                                         && (mayBeSwallowed(body, call)
                                                 || syntax.nodes(Statement.Try.class)
                                                         .anyMatch(each ->
-                                                                each.span().contains(call.span())))))
-                || withPassedSql(member)
-                        .anyMatch(each -> each.locksClaims()
-                                || each.flaw().isPresent());
+                                                                each.span().contains(call.span())))));
     }
 
     /** Collections, streams and the templates of Spring let the exceptions of their callbacks out. */
@@ -205,31 +224,34 @@ private boolean interferes(Member member) {
                                         && made.body().isPresent())))
                 .anyMatch(closure -> syntax.consumer(closure)
                         .map(body::owner)
-                        .filter(owner -> owner.matches(
-                                "java\\.util\\.(stream\\.)?[A-Z]\\w*|org\\.springframework\\.jdbc\\.core\\..*"))
+                        .filter(owner ->
+                                owner.matches("java\\.util\\.(stream\\.)?[A-Z]\\w*") || SpringJdbc.isOfCore(owner))
                         .isEmpty());
     }
 
-    /** Returns the statements of a method. Those of a helper may be given by its callers. */
+    /** Returns the statements of a method. One that a helper is given counts for its caller. */
     private Stream<StatementRole> withPassedSql(Member member) {
-        List<StatementRole> own = model.statementsIn(member);
-        TypedBody body = model.graph.body(member);
-        return !own.contains(StatementRole.UNKNOWN) || !member.hasBody()
-                ? own.stream()
-                : model.links().to(member).stream()
-                        .flatMap(link -> body.syntax().calls().stream()
-                                .filter(call -> body.targets(call).isEmpty() && model.usesDatabase(body, call))
-                                .flatMap(call ->
-                                        model
-                                                .sql
-                                                .of(
-                                                        body,
-                                                        call,
-                                                        List.of(new Position(
-                                                                link.caller(),
-                                                                link.call().span())))
-                                                .stream()))
-                        .map(ExecutedSql.Sql::role);
+        Stream<StatementRole> passed = model.links().from(member).stream()
+                .filter(link -> runsGivenSql(link.callee()))
+                .flatMap(link -> {
+                    TypedBody helper = model.graph.body(link.callee());
+                    return helper.syntax().calls().stream()
+                            .filter(call -> helper.targets(call).isEmpty() && model.usesDatabase(helper, call))
+                            .flatMap(call ->
+                                    model
+                                            .sql
+                                            .of(
+                                                    helper,
+                                                    call,
+                                                    List.of(new Position(
+                                                            member, link.call().span())))
+                                            .stream());
+                })
+                .map(ExecutedSql.Sql::role);
+        return Stream.concat(
+                model.statementsIn(member).stream()
+                        .filter(each -> !member.hasBody() || !each.equals(StatementRole.UNKNOWN)),
+                passed);
     }
 
     private Set<Effect> ofEntities(Member member) {

@@ -8,6 +8,7 @@ import dev.fencing.code.execution.Passage;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -39,23 +40,14 @@ final class JobLoads {
 
     boolean isOfJpa(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
-        return model.sql.isRepository(owner)
-                || Stream.of(
-                                "jakarta.persistence.",
-                                "javax.persistence.",
-                                "org.hibernate.",
-                                "com.querydsl.jpa.",
-                                "io.quarkus.hibernate.")
-                        .anyMatch(owner::startsWith);
+        return model.sql.isRepository(owner) || ManagedEntities.isOfJpa(owner);
     }
 
     /** Whether a call of a library may load a job, or an entity through which one can be loaded. */
     boolean mayLoad(TypedBody body, Expression.Call call) {
         if (!body.targetsWithBody(call).isEmpty()
                 || !isOfJpa(body, call)
-                || call.name()
-                        .matches(
-                                "(create|set|count|exists|flush|clear|executeUpdate|persist|unwrap|getCriteriaBuilder).*")) {
+                || ManagedEntities.loadsNothing(call.name())) {
             return false;
         }
         StaticType result = body.type(call).content();

@@ -247,11 +247,14 @@ record SourceCalls(Interpreter run) {
                         .findAny()
                         .isEmpty()
                 && !(run.followsRows && run.model.has(target, Effect.LOADS_JOBS))
-                && !run.model.has(target, Effect.INTERFERES);
+                && !run.model.has(target, Effect.INTERFERES)
+                && !run.model.effects.runsGivenSql(target);
     }
 
     private List<State.Result> sent(Invocation invocation, Member target, State entry) {
-State state = run.model.has(target, Effect.MAY_COMMIT) ? run.mayCommit(entry, Gap.mayCommit("a statement of " + Gap.name(target))) : entry;
+        State state = run.model.has(target, Effect.MAY_COMMIT)
+                ? run.mayCommit(entry, Gap.mayCommit("a statement of " + Gap.name(target)))
+                : entry;
         State failed = state.updateAll(Transaction::restarted);
         invocation.frame().exits().raise(failed, Thrown.OF_DATABASE);
         run.model.thrownBy(target).forEach(type -> invocation.frame().exits().raise(failed, Thrown.anyOf(type)));

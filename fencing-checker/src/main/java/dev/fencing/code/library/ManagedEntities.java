@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** How libraries create, change and expose the entities of a persistence context. */
 public final class ManagedEntities {
@@ -159,5 +160,22 @@ public final class ManagedEntities {
     /** Whether a method of a repository or session loads the one entity whose id it is given. */
     public static boolean findsById(String method) {
         return method.equals("findById") || method.equals("find");
+    }
+
+    /** Whether a type is part of JPA, or of a library that queries through it. */
+    public static boolean isOfJpa(String type) {
+        return Stream.of(
+                        "jakarta.persistence.",
+                        "javax.persistence.",
+                        "org.hibernate.",
+                        "com.querydsl.jpa.",
+                        "io.quarkus.hibernate.")
+                .anyMatch(type::startsWith);
+    }
+
+    /** Whether a method of such a type, or of a repository, loads no entity. */
+    public static boolean loadsNothing(String method) {
+        return method.matches(
+                "(create|set|count|exists|flush|clear|executeUpdate|persist|unwrap|getCriteriaBuilder).*");
     }
 }
