@@ -245,7 +245,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 proof.sites(root, member, write -> write.at().span().equals(code.span())));
         Worklist<Member> pending = Worklist.of(model.calleesAt(member, code).toList());
         for (Member callee : pending) {
-            if (reachesWrite.test(callee)) {
+            if (reachesWrite.test(callee) && !model.claimMethods().startsOwnJob(callee)) {
                 expected.addAll(proof.sites(root, callee, write -> true));
                 model.callees(callee).forEach(pending::add);
             }

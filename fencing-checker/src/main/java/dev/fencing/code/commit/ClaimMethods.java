@@ -3,6 +3,8 @@ package dev.fencing.code.commit;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -43,6 +45,22 @@ final class ClaimMethods {
     /** Whether a method is a claim method, or may lead to one. */
     boolean areReachedFrom(Member member) {
         return claiming.contains(member);
+    }
+
+    /**
+     * Whether a method is given no claim, and only hands a task to another thread, where that makes its own. The paths
+     * of its writes begin there, so the proofs of its callers need not enter it.
+     */
+    boolean startsOwnJob(Member member) {
+        return claiming.contains(member)
+                && model.callees(member).anyMatch(model::claims)
+                && !isGivenClaim(member)
+                && model.links().from(member).stream()
+                        .filter(link -> model.has(link.callee(), Effect.DATABASE))
+                        .allMatch(link -> link.places().equals(Set.of(Placement.ELSEWHERE))
+                                && (model.claims(link.callee())
+                                        || JobCode.of(graph.module()).holdsClaimAt(member, link.call())))
+                && !model.effects.hasItself(member, Effect.DATABASE);
     }
 
     Set<Member> withCallers() {

@@ -2,6 +2,7 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.library.SpringJdbc;
@@ -17,6 +18,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
+import dev.fencing.rule.check.RowRead;
 import dev.fencing.rule.check.StatementRole;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -160,7 +162,9 @@ final class Effects {
                 && model.callee(member).parameterTypes().stream().anyMatch(Names::isTextType);
         if (passesSqlOn
                 || roles.stream()
-                        .anyMatch(each -> each.locksClaims() || each.flaw().isPresent())) {
+                        .anyMatch(each -> (each.locksClaims()
+                                        && each.rowRead().flatMap(RowRead::flaw).isEmpty())
+                                || each.flaw().isPresent())) {
             return Set.of(Effect.INTERFERES);
         }
         return roles.stream().anyMatch(StatementRole::mayCommit) ? Set.of(Effect.MAY_COMMIT) : Set.of();
@@ -223,7 +227,14 @@ final class Effects {
                                 || (each instanceof Expression.New made
                                         && made.body().isPresent())))
                 .anyMatch(closure -> syntax.consumer(closure)
-                        .map(body::owner)
+                        .map(each -> EmptyRows.staysEmpty(each.name())
+                                        && body.targets(each).isEmpty()
+                                ? Trees.chain(each).stream()
+                                        .map(body::owner)
+                                        .filter(SpringJdbc::isOfCore)
+                                        .findFirst()
+                                        .orElse(body.owner(each))
+                                : body.owner(each))
                         .filter(owner ->
                                 owner.matches("java\\.util\\.(stream\\.)?[A-Z]\\w*") || SpringJdbc.isOfCore(owner))
                         .isEmpty());

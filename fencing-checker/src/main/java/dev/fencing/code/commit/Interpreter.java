@@ -63,6 +63,9 @@ final class Interpreter {
     final LoadedJobs loaded = new LoadedJobs(this);
     final boolean followsRows;
 
+    /** Counts the calls of methods that use the database and were not followed. */
+    int skippedCallees;
+
     private final Map<List<Object>, Integer> places = new HashMap<>();
     private final List<Member> active = new ArrayList<>();
 
@@ -301,17 +304,20 @@ final class Interpreter {
         State start = new State(
                 state.values(),
                 Map.of(ConnectionId.CALLER, Transaction.begin(false).check(Set.of(ClaimId.OF_CALLER))),
-                (state.isInTransaction()
-                                ? state.unmarked(Mark.CallerHasNoTransaction.class::isInstance)
-                                : state.marked(new Mark.CallerHasNoTransaction()))
+                (state.isInTransaction() && !maySwallow
+                                ? state.unmarked(Mark.IgnoresCaller.class::isInstance)
+                                : state.marked(new Mark.IgnoresCaller()))
                         .marks(),
                 state.position());
         List<State> ends = new ArrayList<>();
         int loads = loaded.count();
+        int skipped = skippedCallees;
         code.apply(inner, start).forEach(each -> ends.add(each.state()));
         Predicate<State> isDisturbed = end ->
                 end.on(ConnectionId.CALLER).filter(probe -> !probe.failed()).isEmpty();
-        boolean disturbs = ends.stream().anyMatch(isDisturbed)
+        boolean mayHaveFailed = maySwallow && skippedCallees > skipped;
+        boolean disturbs = mayHaveFailed
+                || ends.stream().anyMatch(isDisturbed)
                 || (maySwallow
                         && inner.exits().all().stream().map(Exits.Exit::state).anyMatch(isDisturbed));
         inner.exits().all().forEach(exit -> ends.add(exit.state()));

@@ -33,8 +33,11 @@ sealed interface Mark {
     /** That transaction has been rolled back. */
     record RolledBack() implements Mark {}
 
-    /** The code is a callback, and no transaction was open where it was handed over. */
-    record CallerHasNoTransaction() implements Mark {}
+    /**
+     * The code is a callback whose statements need not be followed: its caller has no transaction, or any of them may
+     * end that.
+     */
+    record IgnoresCaller() implements Mark {}
 
     /** A check of this claim has found no row. */
     record Missed(ClaimId claim) implements Mark {}

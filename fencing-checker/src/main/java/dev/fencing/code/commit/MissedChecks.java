@@ -55,7 +55,8 @@ final class MissedChecks implements Goal {
 
     @Override
     public boolean isReachedFrom(Member member) {
-        return model.has(member, Effect.CHECKS) || model.has(member, Effect.ENQUEUES);
+        return (model.has(member, Effect.CHECKS) || model.has(member, Effect.ENQUEUES))
+                && !model.claimMethods().startsOwnJob(member);
     }
 
     @Override

@@ -206,6 +206,8 @@ record SourceCalls(Interpreter run) {
                     Invocation later = new Invocation(inner, invocation.call(), Tracked.UNKNOWN, given, Set.of());
                     return body(later, callee, start);
                 });
+            } else if (run.model.has(callee, Effect.DATABASE)) {
+                run.skippedCallees++;
             }
         }
         return state;
@@ -266,7 +268,11 @@ record SourceCalls(Interpreter run) {
         TransactionModel model = run.model;
         List<Statement> code =
                 target.method().body().map(Statement.Block::statements).orElse(List.of());
-        boolean isTested = !(target.isConstructor() && model.module().isThrown(target.className()))
+        boolean isTested = !model.module()
+                        .isThrown(
+                                target.isConstructor()
+                                        ? target.className()
+                                        : model.callee(target).result())
                 && invocation
                         .positions()
                         .anyMatch(i -> invocation.arguments().get(i).constant().mayTellResult()
@@ -352,6 +358,7 @@ record SourceCalls(Interpreter run) {
                 run.escape(frame, invocation.arguments(), entry));
         state = run.handles.handOver(invocation, state);
         boolean queries = run.model.has(target, Effect.DATABASE);
+        run.skippedCallees += queries ? 1 : 0;
         if (run.followsRows && run.model.has(target, Effect.LOADS_JOBS)) {
             state = run.loaded.add(frame, invocation.span(), Mark.Loaded.How.POSSIBLY, state);
         }

@@ -147,8 +147,7 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
     /** Whether a statement can affect a transaction that the proof follows. */
     boolean isInTransaction() {
         return transactions.keySet().stream()
-                .anyMatch(each ->
-                        !each.equals(ConnectionId.CALLER) || !marks.contains(new Mark.CallerHasNoTransaction()));
+                .anyMatch(each -> !each.equals(ConnectionId.CALLER) || !marks.contains(new Mark.IgnoresCaller()));
     }
 
     List<Integer> rows() {

@@ -67,7 +67,9 @@ public final class WorkerFaults {
     /** A caller with a transaction may still roll back, so the outermost one decides. */
     private Stream<Fault> followUps(Member member) {
         MissedChecks goal = new MissedChecks(model);
-        if (!model.has(member, Effect.ENQUEUES) || model.mayBeInTransaction(member) || onlyForwards(member, goal)) {
+        if (!model.has(member, Effect.ENQUEUES)
+                || (model.mayBeInTransaction(member) && !model.claimMethods().startsOwnJob(member))
+                || onlyForwards(member, goal)) {
             return Stream.empty();
         }
         return Interpreter.run(model, goal, member, model.passage(member))

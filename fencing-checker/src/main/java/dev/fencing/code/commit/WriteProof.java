@@ -90,7 +90,8 @@ final class WriteProof implements Goal {
 
     @Override
     public boolean isReachedFrom(Member member) {
-        return reachesWrite.test(member) || model.has(member, Effect.CHECKS_IN_WRITE);
+        return (reachesWrite.test(member) && !model.claimMethods().startsOwnJob(member))
+                || model.has(member, Effect.CHECKS_IN_WRITE);
     }
 
     @Override
