@@ -116,3 +116,21 @@ class Worker {
         store.bill(job.id());
     }
 }
+
+@Service
+class ByKey {
+    @Autowired JdbcTemplate jdbc;
+
+    public void run() {
+        for (long id : jdbc.queryForList("SELECT id FROM jobs", Long.class)) finish(id, claim(id));
+    }
+
+    @ClaimStatement
+    public long claim(long id) {
+        return jdbc.queryForObject("UPDATE jobs SET status = 'claimed', lease_epoch = lease_epoch + 1 WHERE id = ? AND status = 'pending' RETURNING lease_epoch", Long.class, id);
+    }
+
+    public void finish(long id, @FencingEpoch long epoch) {
+        if (jdbc.update("UPDATE jobs SET status = 'done' WHERE id = ? AND lease_epoch = ? AND status = 'claimed'", id, epoch) == 0) throw new IllegalStateException();
+    }
+}

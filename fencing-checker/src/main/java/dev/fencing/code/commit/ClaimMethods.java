@@ -31,6 +31,7 @@ final class ClaimMethods {
     private final Map<Member, Boolean> first = new HashMap<>();
     private final Map<ClaimTable, Boolean> single = new HashMap<>();
     private @Nullable List<StatementRole> statements;
+    private @Nullable Set<Member> waiting;
 
     ClaimMethods(TransactionModel model) {
         this.model = model;
@@ -63,8 +64,12 @@ final class ClaimMethods {
                 && !model.effects.hasItself(member, Effect.DATABASE);
     }
 
-    Set<Member> withCallers() {
-        return claiming;
+    /** Returns the methods that wait for a claim method, and so can get its result or have a transaction around it. */
+    Set<Member> withWaitingCallers() {
+        if (waiting == null) {
+            waiting = model.waitingFor(methods);
+        }
+        return waiting;
     }
 
     /** Whether the claim to which a method leads is the only one that the method and its callers have. */

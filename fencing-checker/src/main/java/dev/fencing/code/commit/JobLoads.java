@@ -148,7 +148,7 @@ final class JobLoads {
         return Worklist.closure(List.of(member), next -> callsOnThread(next).map(Links.Link::caller));
     }
 
-    private Stream<Links.Link> callsOnThread(Member callee) {
+    Stream<Links.Link> callsOnThread(Member callee) {
         return model.advice(callee).isAsynchronous() && model.passage(callee) == Passage.ALWAYS
                 ? Stream.empty()
                 : model.links().to(callee).stream()

@@ -30,7 +30,7 @@ final class RolledBackClaims implements Goal {
 
     @Override
     public boolean isReachedFrom(Member member) {
-        return model.claimMethods().areReachedFrom(member);
+        return model.claimMethods().withWaitingCallers().contains(member);
     }
 
     @Override

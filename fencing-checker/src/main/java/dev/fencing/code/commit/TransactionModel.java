@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.DeclaredSql;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -149,6 +151,18 @@ public final class TransactionModel {
 
     Stream<Member> callees(Member caller) {
         return links().from(caller).stream().map(Links.Link::callee);
+    }
+
+    /**
+     * Returns some methods and their callers, apart from those that only start them as listeners or on another thread.
+     */
+    Set<Member> waitingFor(List<Member> methods) {
+        return Worklist.closure(
+                methods,
+                next -> jobLoads.callsOnThread(next)
+                        .filter(link ->
+                                graph.body(link.caller()).targets(link.call()).contains(next))
+                        .map(Links.Link::caller));
     }
 
     Stream<Member> calleesAt(Member caller, Expression call) {

@@ -2,6 +2,7 @@ package dev.fencing.code.commit;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.counters.SharedCounters;
+import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.rule.Rule;
@@ -68,13 +69,33 @@ public final class WorkerFaults {
     private Stream<Fault> followUps(Member member) {
         MissedChecks goal = new MissedChecks(model);
         if (!model.has(member, Effect.ENQUEUES)
-                || (model.mayBeInTransaction(member) && !model.claimMethods().startsOwnJob(member))
+                || !isOfWorker(member)
+                || mayBeInTransaction(member)
                 || onlyForwards(member, goal)) {
             return Stream.empty();
         }
         return Interpreter.run(model, goal, member, model.passage(member))
                 ? goal.followUps(member)
                 : limit(member, "the jobs that it enqueues depend on its claim check");
+    }
+
+    /**
+     * Whether a method has a claim, or begins the transaction of one that has. Further up, no job belongs to a check.
+     */
+    private boolean isOfWorker(Member member) {
+        return hasClaim(member)
+                || (model.mayBegin(member) && model.callees(member).anyMatch(this::hasClaim));
+    }
+
+    private boolean hasClaim(Member member) {
+        return model.claimMethods().isGivenClaim(member)
+                || JobCode.of(model.module()).hasClaim(member)
+                || model.callees(member).anyMatch(model::claims);
+    }
+
+    private boolean mayBeInTransaction(Member member) {
+        return model.waitingFor(List.of(member)).stream()
+                .anyMatch(each -> !each.equals(member) && model.mayBegin(each) && isOfWorker(each));
     }
 
     private boolean onlyForwards(Member member, Goal goal) {
@@ -85,8 +106,9 @@ public final class WorkerFaults {
                 && !model.effects.hasItself(member, Effect.DATABASE)
                 && calls.stream()
                         .filter(link -> model.has(link.callee(), Effect.ENQUEUES))
-                        .allMatch(link ->
-                                model.has(link.callee(), Effect.CHECKS) && !model.mayBeInTransaction(link.callee()));
+                        .allMatch(link -> model.has(link.callee(), Effect.CHECKS)
+                                && isOfWorker(link.callee())
+                                && !mayBeInTransaction(link.callee()));
     }
 
     private Stream<Fault> rolledBack(Member member) {
@@ -102,11 +124,14 @@ public final class WorkerFaults {
     /** Returns the methods in and below which a transaction may go on after a claim method has returned. */
     private Set<Member> aboveLongClaims() {
         if (aboveLongClaims == null) {
-            aboveLongClaims = model.links()
-                    .above(model.claimMethods().withCallers().stream()
-                            .filter(each -> declarations.claims().stream().anyMatch(this::repeatsEpochs)
-                                    && !model.claims(each)
-                                    && model.mayBegin(each)));
+            Set<Member> waiting = model.claimMethods().withWaitingCallers();
+            aboveLongClaims = model.waitingFor(waiting.stream()
+                    .filter(each -> declarations.claims().stream().anyMatch(this::repeatsEpochs)
+                            && !model.claims(each)
+                            && model.links().from(each).stream()
+                                    .anyMatch(link ->
+                                            waiting.contains(link.callee()) && model.mayBeginAround(each, link.call())))
+                    .toList());
         }
         return aboveLongClaims;
     }

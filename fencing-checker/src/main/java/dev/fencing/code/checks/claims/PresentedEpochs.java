@@ -7,6 +7,7 @@ import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.sql.EpochCheck;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.dataflow.EpochResults;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.locks.Locks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -26,6 +27,7 @@ import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
@@ -135,9 +137,13 @@ public final class PresentedEpochs {
                 || bodies.stream()
                         .filter(each -> !new EpochResults(module).isClaimMethod(each))
                         .anyMatch(each -> Locks.of(module).comparesEpoch(each, key.position())
-                                || presents(new EpochResults(module)
-                                        .evaluate(each, Set.of(key.position()))
-                                        .body()));
+                                || places(
+                                                new EpochResults(module)
+                                                        .evaluate(each, Set.of(key.position()))
+                                                        .body(),
+                                                isPlainValue(key))
+                                        .findAny()
+                                        .isPresent());
     }
 
     /**
@@ -183,12 +189,24 @@ public final class PresentedEpochs {
                                         .anyMatch(i -> objects.carries(each, i) && presents(each, i)));
     }
 
-    private boolean presents(MethodState body) {
-        return places(body).findAny().isPresent();
+    private static boolean isPlainValue(Argument key) {
+        List<String> types = key.callee().parameterTypes();
+        return key.position() >= 0
+                && key.position() < types.size()
+                && Containers.isValue(types.get(key.position()))
+                && !key.callee().epochs().contains(key.position());
     }
 
     /** Returns where an evaluation has presented the epoch of the foreign object that it was given. */
     Stream<Span> places(MethodState body) {
+        return places(body, false);
+    }
+
+    /**
+     * A plain value may also be bound as a key or an amount, so where a statement has its claim's epoch, it is no epoch
+     * itself.
+     */
+    private Stream<Span> places(MethodState body, boolean isPlain) {
         Stream<Span> passed = body.passed().stream()
                 .filter(each -> EpochResults.isGiven(each.source()))
                 .map(MethodState.Passed::at);
@@ -196,7 +214,9 @@ public final class PresentedEpochs {
                 .filter(each -> EpochResults.isGiven(each.source()) && presents(each.to(), each.position()))
                 .map(MethodState.Handed::at);
         Stream<Span> bound = body.uses().stream()
-                .flatMap(use -> bound(use)
+                .flatMap(use -> (isPlain
+                                ? boundAsEpoch(use, ClaimContext.of(body, use, WriteContext.NONE))
+                                : bound(use))
                         .filter(each -> EpochResults.isGiven(each.source())
                                 && isFence(use, ClaimContext.of(body, use, WriteContext.NONE))))
                 .map(SqlUse.Bound::at);
@@ -219,19 +239,34 @@ public final class PresentedEpochs {
         return sql.areFenced(use)
                 || declared.texts(use)
                         .anyMatch(text -> sql.claimCheck(use, text).isPresent())
-                || Expansion.of(use.text()).stream()
-                        .anyMatch(each -> sql.matters(use, each, context, WriteContext.NONE));
+                || hasCondition(use, context);
+    }
+
+    /** Whether the count of a statement tells that its worker is stale. */
+    private boolean hasCondition(SqlUse use, WriteContext context) {
+        return Expansion.of(use.text()).stream().anyMatch(each -> sql.matters(use, each, context, WriteContext.NONE));
     }
 
     /** Returns the epoch by which a query locks a job. Unlike that of an update, it needs no annotation. */
     private Stream<SqlUse.Bound> lockedBy(SqlUse use) {
-        return declared.texts(use)
-                .filter(text -> text.writes().isEmpty())
-                .flatMap(text -> sql
-                        .claimCheck(use, text)
-                        .map(StatementRole.Check::epoch)
-                        .flatMap(epoch -> use.bound(epoch.name(), epoch.ordinal(), Placeholders.in(text)))
-                        .stream());
+        return checkedBy(use, declared.texts(use).filter(text -> text.writes().isEmpty()));
+    }
+
+    private Stream<SqlUse.Bound> boundAsEpoch(SqlUse use, WriteContext context) {
+        List<SqlUse.Bound> checked = checkedBy(use, declared.texts(use)).toList();
+        return !checked.isEmpty()
+                        || !hasCondition(use, context)
+                        || bound(use).anyMatch(each -> each.source() instanceof Source.Claim)
+                ? checked.stream()
+                : bound(use);
+    }
+
+    private Stream<SqlUse.Bound> checkedBy(SqlUse use, Stream<ParsedSql> texts) {
+        return texts.flatMap(text -> sql
+                .claimCheck(use, text)
+                .map(StatementRole.Check::epoch)
+                .flatMap(epoch -> use.bound(epoch.name(), epoch.ordinal(), Placeholders.in(text)))
+                .stream());
     }
 
     private Stream<SqlUse.Bound> bound(SqlUse use) {
