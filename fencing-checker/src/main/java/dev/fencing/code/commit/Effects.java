@@ -5,7 +5,6 @@ import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.library.SpringJdbc;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.models.orm.PersistenceContexts;
 import dev.fencing.code.resolve.Member;
@@ -205,7 +204,7 @@ final class Effects {
                                 || call.name().equals("setRollbackOnly")
                                 || (StatementApis.keepsConnection(
                                                 body.type(call).name())
-                                        && !SpringJdbc.isOfCore(body.owner(call)))
+                                        && !StatementApis.isOfTemplate(body.owner(call)))
                                 || PersistenceContexts.isFlushedBy(body, call)
                                 || PersistenceContexts.isClearedBy(body, call)
                                 || EntityLocking.reloads(call.name())
@@ -231,12 +230,12 @@ final class Effects {
                                         && body.targets(each).isEmpty()
                                 ? Trees.chain(each).stream()
                                         .map(body::owner)
-                                        .filter(SpringJdbc::isOfCore)
+                                        .filter(StatementApis::isOfTemplate)
                                         .findFirst()
                                         .orElse(body.owner(each))
                                 : body.owner(each))
-                        .filter(owner ->
-                                owner.matches("java\\.util\\.(stream\\.)?[A-Z]\\w*") || SpringJdbc.isOfCore(owner))
+                        .filter(owner -> owner.matches("java\\.util\\.(stream\\.)?[A-Z]\\w*")
+                                || StatementApis.isOfTemplate(owner))
                         .isEmpty());
     }
 

@@ -108,9 +108,4 @@ public final class SpringJdbc {
     public static boolean replacesSql(String method, int arguments) {
         return method.equals("newPreparedStatementCreator") && arguments == 2;
     }
-
-    /** Whether a type is a template, a client, or a step of one. */
-    public static boolean isOfCore(String type) {
-        return type.startsWith(CORE);
-    }
 }

@@ -179,4 +179,9 @@ public final class StatementApis {
     public static boolean isRepository(String type) {
         return SpringData.isRepository(type);
     }
+
+    /** Whether a type is a JDBC template or client of Spring, or a step of one. */
+    public static boolean isOfTemplate(String type) {
+        return type.startsWith("org.springframework.jdbc.core.");
+    }
 }

@@ -20,7 +20,9 @@ import dev.fencing.report.Overrides;
 import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.Migration;
+import dev.fencing.rule.Rule;
 import dev.fencing.schema.Schema;
 import dev.fencing.table.Declarations;
 import java.sql.Connection;
@@ -94,8 +96,17 @@ public final class DatabaseRun {
         List<Migration> all = List.of(new Migration("database", live.sources()));
         FenceChecker checker = new FenceChecker(declarations);
         Schema schema = checker.schemaAfter(all);
-        CheckResult result = checker.history(all)
-                .and(new CheckResult(EpochColumns.check(live, schema), List.of()))
+        List<Finding> columns = EpochColumns.check(live, schema);
+        CheckResult history = checker.history(all);
+        // A nullable epoch of a claim table is reported once, at its column.
+        List<Finding> others = history.findings().stream()
+                .filter(each -> each.rule() != Rule.EpochColumnNullable
+                        || columns.stream()
+                                .noneMatch(own ->
+                                        own.rule() == each.rule() && own.path().equals(each.path())))
+                .toList();
+        CheckResult result = new CheckResult(others, history.sites())
+                .and(new CheckResult(columns, List.of()))
                 .and(new CheckResult(counters.findings(), List.of()))
                 .and(new CheckResult(live.brokenGuards(), List.of()))
                 .and(new CheckResult(live.nonTransactionalTables(), List.of()))
