@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Writes SARIF 2.1.0 as one run, within the limits of GitHub code scanning. Columns count UTF-16 units. */
 public final class SarifReport {
@@ -122,7 +123,7 @@ public final class SarifReport {
     }
 
     private static Notification notification(Notification.Level level, String text) {
-        return new Notification().withLevel(level).withMessage(new Message().withText(text));
+        return new Notification().withLevel(level).withMessage(message(text));
     }
 
     private static Result result(FindingRow reported, Map<String, Integer> seen, Options options) {
@@ -138,8 +139,7 @@ public final class SarifReport {
                             case WARNING -> Result.Level.WARNING;
                             case OFF -> Result.Level.NOTE;
                         })
-                .withMessage(new Message()
-                        .withText(reported.message() + (reported.fix().isEmpty() ? "" : "\nFix: " + reported.fix())))
+                .withMessage(message(reported.message() + (reported.fix().isEmpty() ? "" : "\nFix: " + reported.fix())))
                 .withLocations(List.of(location(reported, options.pathPrefix())))
                 .withCodeFlows(
                         reported.chains().isEmpty()
@@ -169,7 +169,7 @@ public final class SarifReport {
         return (call.path().isEmpty()
                         ? new Location()
                         : location(call.path(), new Region().withStartLine(call.line()), prefix))
-                .withMessage(new Message().withText(call.member()));
+                .withMessage(message(call.member()));
     }
 
     private static Location location(FindingRow place, String prefix) {
@@ -232,6 +232,14 @@ public final class SarifReport {
 
     private static Suppression suppression() {
         return new Suppression().withKind(Suppression.Kind.EXTERNAL).withJustification("Listed in the baseline");
+    }
+
+    /** A viewer would take a user's {@code [x](y)} for a link, and {@code {0}} for a placeholder. */
+    private static Message message(String text) {
+        String plain = text.contains("](") ? text.replaceAll("[\\\\\\[\\]]", "\\\\$0") : text;
+        return new Message()
+                .withText(
+                        Pattern.compile("\\{\\d++}").matcher(plain).find() ? plain.replaceAll("[{}]", "$0$0") : plain);
     }
 
     private static MultiformatMessageString text(String text) {

@@ -67,6 +67,15 @@ class SarifReportTest {
     }
 
     @Test
+    void aUsersTextIsNeitherALinkNorAPlaceholder() throws IOException {
+        Finding finding = Reports.finding(Rule.UnusedAllowance, "a.sql", 0, "[x](y) {0}");
+        Report report =
+                Report.of(new CheckResult(List.of(finding), List.of()), Map.of("a.sql", "UPDATE"), Reports.coverage());
+
+        assertThat(sarif(report).at("/runs/0/results/0/message/text").asText()).startsWith("\\[x\\](y) {{0}}");
+    }
+
+    @Test
     void aReportConformsToTheSchema() throws IOException {
         Report report = Reports.of(Map.of("a.sql", "UPDATE a;\nUPDATE a;\n\tUPDATE \u0000 \uD800", "b.sql", ""));
         Baseline first = Reports.of("a.sql", "UPDATE a;").toBaseline();
