@@ -93,6 +93,11 @@ public final class Protocol {
         };
     }
 
+    /** Whether a move is a claim that takes a job which was cancelled since its epoch was read. */
+    public boolean undoesCancel(Move move) {
+        return move.role() == Move.Role.CLAIM && seen.faultOf(move, waiting).isPresent();
+    }
+
     private Optional<Fault> revival(Move move) {
         return move.waitsForExpiry() ? fault(move, at -> revives(move, at)) : Optional.empty();
     }

@@ -133,10 +133,12 @@ final class ClaimRules {
             // A back-fill of another column is no worker's, and leaves every claim as it is.
             return WriteOutcome.of(Optional.empty());
         }
-        Predicate<Write.ToTable> isSound = corrected ->
-                ClaimProof.check(corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
-                                instanceof ClaimVerdict.Sound fixed
-                        && !(fixed.acknowledges() && omitsKey(corrected, table));
+        Predicate<Write.ToTable> isSound = corrected -> ClaimProof.check(
+                                corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
+                        instanceof ClaimVerdict.Sound fixed
+                && !(fixed.acknowledges() && omitsKey(corrected, table))
+                && !protocol.undoesCancel(ClaimProof.moves(
+                        corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()), false));
         Diagnostic diagnostic;
         if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
             diagnostic = advisor.forClaimTable(

@@ -119,6 +119,13 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
                                 .filter(any -> !protocol.hasWorker())));
     }
 
+    boolean undoesCancel(List<Move> moves) {
+        return protocols
+                .of(name())
+                .filter(protocol -> moves.stream().anyMatch(protocol::undoesCancel))
+                .isPresent();
+    }
+
     /** Returns the test that a statement without the epoch needs as well, if the epoch alone would not do. */
     Optional<String> missingTest(List<Move> moves) {
         return protocols
