@@ -40,6 +40,7 @@ public final class LockProofs implements Locks {
     private final Map<List<Object>, Optional<BoundValue>> arguments = new HashMap<>();
 
     private final HeldRows rows;
+    private final Map<Member, Boolean> telling = new HashMap<>();
 
     public LockProofs(TransactionModel model, HeldRows rows) {
         this.rows = rows;
@@ -59,9 +60,15 @@ public final class LockProofs implements Locks {
     @Override
     public boolean reportsMissedCheck(Member method) {
         MissedChecks goal = new MissedChecks(model);
-        return !method.isCompiled()
-                && model.has(method, Effect.CHECKS)
-                && (!Interpreter.run(model, goal, method, model.passage(method)) || goal.tellsCaller());
+        // While it is being answered, a method is taken to tell nothing.
+        if (telling.putIfAbsent(method, false) == null) {
+            telling.put(
+                    method,
+                    !method.isCompiled()
+                            && model.has(method, Effect.CHECKS)
+                            && (!Interpreter.run(model, goal, method, model.passage(method)) || goal.tellsCaller()));
+        }
+        return telling.getOrDefault(method, false);
     }
 
     @Override

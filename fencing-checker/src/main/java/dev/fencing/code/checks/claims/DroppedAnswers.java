@@ -56,21 +56,21 @@ record DroppedAnswers(
     }
 
     private boolean isOfLock(Expression call) {
-        return body
-                .site(call)
-                .filter(summaries::sharesClaim)
-                .flatMap(CallSite::callee)
-                .filter(callee -> Callee.COUNTS.contains(callee.result()))
-                // A method that returns the key of the locked row answers with null, and not with 0.
-                .filter(callee -> callee.result().endsWith("Boolean") || !isTestedForNull(call))
-                .filter(any -> new BodyCalls(body, summaries, use -> false, (site, at) -> false)
-                                .summary(call)
-                                .result()
-                                .isEmpty()
-                        && isIgnored(call))
-                .stream()
-                .flatMap(callee -> body.module().methods().bodies(callee).stream())
-                .anyMatch(Locks.of(body.module())::reportsMissedCheck);
+        return body.site(call)
+                        .filter(summaries::sharesClaim)
+                        .flatMap(CallSite::callee)
+                        .filter(callee -> Callee.COUNTS.contains(callee.result()))
+                        // A method that returns the key of the locked row answers with null, and not with 0.
+                        .filter(callee -> callee.result().endsWith("Boolean") || !isTestedForNull(call))
+                        .filter(callee -> body.module().methods().bodies(callee).stream()
+                                .anyMatch(Locks.of(body.module())::reportsMissedCheck))
+                        .isPresent()
+                // This analyses the whole body, so it comes last.
+                && new BodyCalls(body, summaries, use -> false, (site, at) -> false)
+                        .summary(call)
+                        .result()
+                        .isEmpty()
+                && isIgnored(call);
     }
 
     private boolean isTestedForNull(Expression call) {
