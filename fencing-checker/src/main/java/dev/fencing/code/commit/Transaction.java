@@ -1,5 +1,6 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.budget.Budget;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,7 @@ record Transaction(
     }
 
     Transaction withRow(int row, LockedRow known) {
+        Budget.spend(10L * rows.size());
         Map<Integer, LockedRow> all = new HashMap<>(rows);
         all.put(row, known);
         return new Transaction(manual, held, writes, rollbackOnly, failed, all);
@@ -61,6 +63,7 @@ record Transaction(
         if (rows.isEmpty()) {
             return this;
         }
+        Budget.spend(10L * rows.size());
         Map<Integer, LockedRow> all = new HashMap<>(rows);
         all.replaceAll(change);
         return new Transaction(manual, held, writes, rollbackOnly, failed, all);
@@ -115,6 +118,7 @@ record Transaction(
 
     /** Returns what keeps two paths apart. Which writes they have made does not, or each one would double the paths. */
     List<Object> key() {
+        Budget.spend(10L * rows.size());
         return List.of(
                 manual,
                 held,
