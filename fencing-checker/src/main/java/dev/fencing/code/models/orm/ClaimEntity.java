@@ -7,11 +7,15 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Field;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +23,8 @@ import java.util.stream.Stream;
  * instead of stored statuses.
  */
 record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
+
+    private static final Pattern WORD = Pattern.compile("\\p{javaJavaIdentifierPart}++");
 
     ClaimTable asTable() {
         return new ClaimTable(
@@ -45,30 +51,57 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
     }
 
     /**
-     * Replaces each status constant in a query, such as {@code Status.DONE}, by its stored name or ordinal. If the
-     * status attribute has no {@code @Enumerated}, a converter may store any value, so the query is returned unchanged.
+     * Replaces each status constant in a query, such as {@code Status.DONE} or HQL's short {@code DONE}, by its stored
+     * name or ordinal. If the status attribute has no {@code @Enumerated}, a converter may store any value, so the
+     * query is returned unchanged.
      */
     SqlText withStatusLiterals(SqlText query) {
+        // Two entities may store one enum in different ways.
+        if (WORD.matcher(query.text()).results().noneMatch(word -> word.group().equalsIgnoreCase(entity.name()))) {
+            return query;
+        }
         ProgramIndex module = entities.module();
-        Optional<Attribute> status = module.fieldSignature(
-                        entity.className(), entities.attribute(entity, table.statusColumn()))
-                .map(field -> Attribute.of(module, field));
+        String name = entities.attribute(entity, table.statusColumn());
+        Optional<Attribute> status =
+                module.fieldSignature(entity.className(), name).map(field -> Attribute.of(module, field));
         return status.flatMap(attribute -> attribute.annotation("Enumerated").map(stored -> {
                     boolean byName = Attribute.constants(stored, "value").contains("STRING");
-                    List<String> constants = module.type(attribute.target()).stream()
+                    List<String> constants = module.signature(attribute.target()).stream()
                             .flatMap(type -> type.type().fields().stream())
                             .map(Field::name)
                             .toList();
-                    return query.replace(
-                            Pattern.compile("(?<![\\w.:'])(?:\\w++[.$])*"
-                                    + Pattern.quote(Names.simple(attribute.target())) + "\\.(\\w++)"),
-                            match -> byName
-                                    ? Optional.of("'" + match.group(1) + "'")
-                                    : Optional.of(constants.indexOf(match.group(1)))
-                                            .filter(ordinal -> ordinal >= 0)
-                                            .map(String::valueOf));
+                    Function<String, Optional<String>> literal = constant -> byName
+                            ? Optional.of("'" + constant + "'")
+                            : Optional.of(constants.indexOf(constant))
+                                    .filter(ordinal -> ordinal >= 0
+                                            && module.type(attribute.target()).isPresent())
+                                    .map(String::valueOf);
+                    return withShortLiterals(query, name, constants, literal)
+                            .replace(
+                                    Pattern.compile("(?<![\\w.:'])(?:\\w++[.$])*"
+                                            + Pattern.quote(Names.simple(attribute.target())) + "\\.(\\w++)"),
+                                    match -> literal.apply(match.group(1)));
                 }))
                 .orElse(query);
+    }
+
+    /** A bare name is a constant of the status's enum only beside the status, and if no attribute has that name. */
+    private SqlText withShortLiterals(
+            SqlText query, String status, List<String> constants, Function<String, Optional<String>> literal) {
+        String text = query.text();
+        if (constants.stream().noneMatch(text::contains)) {
+            return query;
+        }
+        ProgramIndex module = entities.module();
+        Set<Integer> starts =
+                AttributeOperands.of(module.sql().parse(query).tokens(), EntityQueries.column(status)).stream()
+                        .filter(token -> constants.contains(token.value())
+                                && module.fieldSignature(entity.className(), token.value())
+                                        .isEmpty())
+                        .map(Token::start)
+                        .collect(Collectors.toSet());
+        return query.replace(
+                WORD, match -> starts.contains(match.start()) ? literal.apply(match.group()) : Optional.empty());
     }
 
     private String column(String column) {
