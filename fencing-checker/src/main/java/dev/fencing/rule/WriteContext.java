@@ -51,6 +51,11 @@ public record WriteContext(
         default boolean commitWithCheck() {
             return false;
         }
+
+        /** Whether they select rows without a lock, which are then deleted by their keys. For internal use. */
+        default boolean selectFirst() {
+            return false;
+        }
     }
 
     public WriteContext with(List<TableName> configured, Values bound) {

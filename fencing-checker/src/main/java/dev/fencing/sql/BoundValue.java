@@ -44,6 +44,8 @@ public record BoundValue(
         PRESENT_TIME,
         /** The value contains a random UUID that was generated in the same call of the Java method. */
         UNIQUE,
+        /** The value, or each of its elements, is one of the choices that other code passes. For internal use. */
+        PASSED,
         OTHER
     }
 
@@ -107,6 +109,11 @@ public record BoundValue(
 
     public BoundValue plus(long more) {
         return new BoundValue(identity, increment + more, selected, Optional.empty(), kind);
+    }
+
+    /** For internal use: returns this value with the constants that other code passes for it. */
+    public BoundValue passing(List<Constant> constants) {
+        return new BoundValue(identity, increment, selected, constant, Kind.PASSED, read, constants);
     }
 
     public BoundValue with(Selected query) {

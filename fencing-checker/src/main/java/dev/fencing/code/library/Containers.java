@@ -114,7 +114,7 @@ public final class Containers {
     /** Whether a static method makes a collection of its arguments. Unless {@code mayChange}, it must be immutable. */
     public static boolean listsElements(String simpleType, String method, boolean mayChange) {
         return method.equals("of")
-                ? simpleType.matches("(Immutable)?(List|Set)")
+                ? simpleType.matches("(Immutable)?(List|Set)") || (mayChange && simpleType.equals("EnumSet"))
                 : mayChange && method.equals("asList");
     }
 

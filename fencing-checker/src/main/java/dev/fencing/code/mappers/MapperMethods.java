@@ -13,6 +13,7 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.summary.PassedConstants;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
@@ -83,6 +84,13 @@ public final class MapperMethods {
                         module,
                         known,
                         Optional.of(method),
-                        new WriteContext(false, false, new Roles(module).nonJobTables(known, Optional.of(method)))));
+                        new WriteContext(
+                                false,
+                                false,
+                                new Roles(module).nonJobTables(known, Optional.of(method)),
+                                List.of(),
+                                PassedConstants.of(module)
+                                        .contextOf(new Member(known, method), use)
+                                        .values())));
     }
 }

@@ -3,11 +3,13 @@ package dev.fencing.code.summary;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.locks.Locks;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.check.ClaimStatements;
 import dev.fencing.rule.parse.ParsedSql;
@@ -54,7 +56,9 @@ public final class ClaimValues implements LockedValues.Evaluated {
         }
         Optional<Member> declaration = body.place().member().filter(member -> !member.hasBody());
         if (declaration.isPresent()) {
-            return Locks.of(body.module()).boundIn(declaration.get(), name, ordinal);
+            return Locks.of(body.module())
+                    .boundIn(declaration.get(), name, ordinal)
+                    .or(() -> PassedConstants.of(body.module()).boundIn(declaration.get(), use, name, ordinal));
         }
         Placeholders all = forms.get(0);
         return use.bound(name, ordinal, all).flatMap(bound -> {
@@ -66,7 +70,12 @@ public final class ClaimValues implements LockedValues.Evaluated {
                             .count()
                     <= 1;
             Optional<BoundValue> value = traced().filter(any -> bound.exact() && alone)
-                    .flatMap(values -> values.argumentAt(bound.at()).map(argument -> values.of(argument, use)));
+                    .flatMap(values -> values.argumentAt(bound.at())
+                            .map(argument -> PassedConstants.of(body.module())
+                                    .addTo(
+                                            values.of(argument, use),
+                                            new Mention(body.place().member().orElseThrow(), argument),
+                                            use)));
             return bound.constant().isEmpty()
                     ? value
                     : Optional.of(value.orElseGet(() -> BoundValue.named("@" + bound.at() + ordinal))
@@ -99,33 +108,36 @@ public final class ClaimValues implements LockedValues.Evaluated {
 
     @Override
     public Optional<BoundValue.Constant> constant(Expression value) {
+        return constant(body.module(), body.types(), value);
+    }
+
+    static Optional<BoundValue.Constant> constant(ProgramIndex module, BodyTypes types, Expression value) {
         if (value instanceof Expression.Value literal) {
             return BoundValue.Constant.ofLiteral(literal.asWritten()).filter(BoundValue.Constant::isNumber);
         } else if (value instanceof Expression.Call call && call.arguments().isEmpty()) {
-            return call.receiver()
-                    .filter(any -> call.name().equals("toString") || call.name().equals("name"))
-                    .flatMap(body.types()::field)
-                    .filter(known -> enumNames(known).contains(known.field().name()))
-                    .filter(known -> call.name().equals("name")
-                            || body.module()
-                                    .methods()
-                                    .of(known.in(), "toString")
-                                    .isEmpty())
-                    .map(known -> BoundValue.Constant.string(known.field().name()));
+            return call.receiver().flatMap(receiver -> converted(module, types, receiver, call.name()));
         }
-        return body.types()
-                .field(value)
-                .filter(known -> known.field().isFinal())
-                .flatMap(known -> {
-                    List<String> names = enumNames(known);
-                    if (names.contains(known.field().name())) {
-                        return Optional.of(
-                                BoundValue.Constant.ofEnum(known.field().name(), names));
-                    }
-                    return known.field().initializer().orElse(null) instanceof Expression.Value literal
-                            ? BoundValue.Constant.ofLiteral(literal.asWritten())
-                            : Optional.empty();
-                });
+        return types.field(value).filter(known -> known.field().isFinal()).flatMap(known -> {
+            List<String> names = enumNames(known);
+            if (names.contains(known.field().name())) {
+                return Optional.of(BoundValue.Constant.ofEnum(known.field().name(), names));
+            }
+            return known.field().initializer().orElse(null) instanceof Expression.Value literal
+                    ? BoundValue.Constant.ofLiteral(literal.asWritten())
+                    : Optional.empty();
+        });
+    }
+
+    /** Returns the name of an enum constant, if that is what a method of it returns. */
+    static Optional<BoundValue.Constant> converted(
+            ProgramIndex module, BodyTypes types, Expression value, String method) {
+        return Optional.of(value)
+                .filter(any -> method.equals("toString") || method.equals("name"))
+                .flatMap(types::field)
+                .filter(known -> enumNames(known).contains(known.field().name()))
+                .filter(known -> method.equals("name")
+                        || module.methods().of(known.in(), "toString").isEmpty())
+                .map(known -> BoundValue.Constant.string(known.field().name()));
     }
 
     private static List<String> enumNames(ProgramIndex.KnownField known) {

@@ -42,7 +42,8 @@ public record Usages(ProgramIndex module) {
         return callsAnywhere(target).filter(use -> use.member().equals(target));
     }
 
-    private Stream<Mention> callsAnywhere(Member target) {
+    /** Returns both. */
+    public Stream<Mention> callsAnywhere(Member target) {
         Method method = target.method();
         return find(method.name(), target.in(), method.isPrivate())
                 .filter(use -> use.at() instanceof Expression.Call call

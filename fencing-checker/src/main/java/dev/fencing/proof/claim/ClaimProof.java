@@ -51,7 +51,12 @@ public final class ClaimProof {
 
     /** Checks one write, given what is known about the code around it, such as the values bound to its parameters. */
     public static ClaimVerdict check(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
-        return new ClaimProof(write, table, rules, setting).verdict();
+        ClaimVerdict verdict = new ClaimProof(write, table, rules, setting).verdict();
+        // A caller's constants only ever prove a statement. They are tried in every combination, which may be more than
+        // the callers pass, and a baseline needs a finding to keep its rule when a caller changes.
+        return verdict instanceof ClaimVerdict.Sound || !setting.hasPassedConstants(write.at())
+                ? verdict
+                : new ClaimProof(write, table, rules, setting.withoutPassedConstants()).verdict();
     }
 
     /**
@@ -62,7 +67,10 @@ public final class ClaimProof {
     public static List<Move> moves(
             Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting, boolean hasNoClaim) {
         ClaimProof proof = new ClaimProof(write, table, rules, setting);
-        proof.verdict();
+        if (!(proof.verdict() instanceof ClaimVerdict.Sound) && setting.hasPassedConstants(write.at())) {
+            ClaimProof own = new ClaimProof(write, table, rules, setting.withoutPassedConstants());
+            proof = own.verdict() instanceof ClaimVerdict.Sound || !hasNoClaim ? own : proof;
+        }
         return proof.moves.stream().flatMap(part -> part.apply(hasNoClaim)).toList();
     }
 

@@ -62,6 +62,24 @@ public record ClaimSetting(
         return new ClaimSetting(true, assignsInOrder, bound, locks, held);
     }
 
+    boolean hasPassedConstants(Tokens statement) {
+        return statement.list().stream()
+                .filter(token -> token.kind() == TokenKind.PARAMETER)
+                .flatMap(token -> bound.apply(token).stream())
+                .anyMatch(value -> value.kind() == BoundValue.Kind.PASSED);
+    }
+
+    /** Returns the setting of the statement's own method, without the constants that other code passes to it. */
+    ClaimSetting withoutPassedConstants() {
+        return new ClaimSetting(
+                inClaimMethod,
+                assignsInOrder,
+                token -> bound.apply(token)
+                        .map(value -> value.kind() == BoundValue.Kind.PASSED ? value.passing(List.of()) : value),
+                locks,
+                held);
+    }
+
     Optional<BoundValue> boundTo(Term term) {
         if (term instanceof Term.Cast cast) {
             return boundTo(cast.value());
@@ -81,7 +99,10 @@ public record ClaimSetting(
     Tokens inlined(Tokens expression, ClaimTable table) {
         return parameter(expression)
                 .flatMap(token -> bound.apply(token)
-                        .flatMap(BoundValue::constant)
+                        .flatMap(value -> value.constant()
+                                .or(() -> value.choices().stream()
+                                        .findFirst()
+                                        .filter(any -> value.choices().size() == 1)))
                         .filter(constant -> isStoredAsWritten(constant, table))
                         .map(constant -> new Token(constant.kind(), token.start(), token.end(), constant.value())))
                 .map(literal -> expression.standingFor(List.of(literal)))

@@ -171,7 +171,7 @@ final class JobStates {
             case HOLDER -> isWorking;
             case OTHER, OVERRULE -> true;
             // A claim leads to a first state again. What a wrong statement does has been reported.
-            case CLAIM, CHECK, UNFENCED -> false;
+            case CLAIM, CHECK, PURGE, UNFENCED -> false;
         };
         // What follows an overruling move is a proof, so there a status parameter may have any value.
         boolean isProof = move.role() == Move.Role.OVERRULE || from.state().phase() == Phase.OVERRULED;

@@ -21,8 +21,15 @@ public final class Move {
         OTHER,
         /** Code without a claim ends a running one and keeps its epoch. Only the whole protocol can accept that. */
         OVERRULE,
+        /** Code selects free jobs without a lock, and later deletes them by key. That needs the whole protocol too. */
+        PURGE,
         /** The statement is wrong by itself, so anyone may run it. */
-        UNFENCED
+        UNFENCED;
+
+        /** Whether such a move is accepted only if all other statements of its table are known. */
+        public boolean needsWholeProtocol() {
+            return this == OVERRULE || this == PURGE;
+        }
     }
 
     private final Role role;

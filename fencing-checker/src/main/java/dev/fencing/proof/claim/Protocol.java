@@ -1,5 +1,6 @@
 package dev.fencing.proof.claim;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.proof.claim.JobStates.Phase;
 import dev.fencing.proof.claim.JobStates.Reached;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
  *   <li>After other code has given the job up, its holder must not complete it, free it or pass a claim check.
  *   <li>A claim that compares an epoch must not take a job that was cancelled since that epoch was read.
  *   <li>An expired lease should not reopen a job that has finished.
+ *   <li>A job that is selected first, and deleted later, must not be claimed in between.
  * </ol>
  *
  * <p>A holder may still finish a job that was only freed, because nobody has replaced it yet.
@@ -90,12 +93,40 @@ public final class Protocol {
             case CLAIM -> seen.faultOf(move, waiting).or(() -> revival(move));
             case OTHER -> revival(move);
             case OVERRULE -> unnoticed(move);
+            case PURGE -> claimedSince(move);
         };
     }
 
     /** Whether a move is a claim that takes a job which was cancelled since its epoch was read. */
     public boolean undoesCancel(Move move) {
         return move.role() == Move.Role.CLAIM && seen.faultOf(move, waiting).isPresent();
+    }
+
+    /** Returns a move that may give a selected job to a worker, with whatever lease the job has. */
+    private Optional<Fault> claimedSince(Move purge) {
+        Set<String> statuses = new TreeSet<>(seen.named());
+        statuses.addAll(List.of(JobRow.OTHER, JobRow.NULL));
+        purge.table().claimedStatuses().forEach(each -> statuses.add(StatusValue.normalize(each)));
+        Worklist<String> reached = Worklist.of(
+                statuses.stream().filter(each -> mayFind(purge, each)).toList());
+        for (String status : reached) {
+            if (purge.countsAsHeld(new JobRow(status, RowState.Lease.NULL))) {
+                return Optional.of(new Fault(List.of(Optional.of(purge)), List.of()));
+            }
+            for (Move move :
+                    moves.stream().filter(each -> mayFind(each, status)).toList()) {
+                Optional<String> stored = move.effect().status();
+                if (move.role() == Move.Role.CLAIM || stored.equals(Optional.of(JobRow.OTHER))) {
+                    return Optional.of(new Fault(List.of(Optional.of(move), Optional.of(purge)), List.of(move)));
+                }
+                stored.ifPresent(reached::add);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean mayFind(Move move, String status) {
+        return Stream.of(RowState.Lease.values()).anyMatch(lease -> move.mayFind(new JobRow(status, lease)));
     }
 
     private Optional<Fault> revival(Move move) {

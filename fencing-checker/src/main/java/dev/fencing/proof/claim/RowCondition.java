@@ -5,6 +5,7 @@ import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
+import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.BooleanExpression.Operator;
@@ -248,6 +249,16 @@ final class RowCondition {
         if (in.isPresent()) {
             return in(in.get(), in.get().negated() != truth, orUnknown);
         }
+        int last = tokens.size() - 1;
+        if (tokens.is(last - 1, "IN") && tokens.get(last).kind() == TokenKind.PARAMETER) {
+            // JPQL needs no parentheses around a list, as in status IN :finished.
+            boolean isNegated = tokens.is(last - 2, "NOT");
+            List<Optional<String>> values = status.literals(tokens.part(last, last + 1));
+            return isStatus(tokens.part(0, last - (isNegated ? 2 : 1)))
+                            && values.stream().allMatch(Optional::isPresent)
+                    ? orNull(status.in(List.of(values), isNegated != truth), orUnknown)
+                    : ANY;
+        }
         Optional<TruthPredicate> test = TruthPredicate.of(tokens);
         if (test.isPresent()) {
             boolean holds = test.get().negated() != truth;
@@ -271,8 +282,9 @@ final class RowCondition {
             return member && !orUnknown ? inQuery(in.operand(), in.list()) : ANY;
         }
         return in.values()
-                .map(values -> values.stream().map(status::literal).toList())
-                .filter(values -> !orUnknown || !values.contains(Optional.<String>empty()))
+                .map(values -> values.stream().map(status::literals).toList())
+                .filter(values ->
+                        !orUnknown || values.stream().flatMap(List::stream).allMatch(Optional::isPresent))
                 .map(values -> orNull(status.in(values, member), orUnknown))
                 .orElse(ANY);
     }

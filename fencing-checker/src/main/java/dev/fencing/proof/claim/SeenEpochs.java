@@ -17,6 +17,7 @@ public final class SeenEpochs {
     private final List<Move> moves;
     private final Set<String> waiting;
     private final Set<String> seen;
+    private final Set<String> named;
 
     /**
      * Such a claim does not show which statuses wait for a worker, so this asks the other statements.
@@ -26,6 +27,7 @@ public final class SeenEpochs {
      */
     public SeenEpochs(List<Move> moves, Collection<String> literals, Collection<String> polled) {
         this.moves = moves;
+        this.named = literals.stream().map(StatusValue::normalize).collect(Collectors.toSet());
         this.waiting = polled.isEmpty()
                 ? stored(move -> move.role() == Move.Role.OTHER && move.waitsForExpiry())
                 : polled.stream().map(StatusValue::normalize).collect(Collectors.toSet());
@@ -37,6 +39,11 @@ public final class SeenEpochs {
                         Stream.of(JobRow.OTHER))
                 .flatMap(each -> each)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the literals of all moves, among which is each status that one of them tests or stores. */
+    Set<String> named() {
+        return named;
     }
 
     /** Returns the cancels that a claim undoes. */

@@ -26,7 +26,7 @@ record StatusTest(ClaimTable table, ClaimSetting setting) {
                 : operator == Operator.DIFFERENT && value.is(0, "ALL");
         return list
                 ? in(members(StatusValue.withoutCast(value.part(1, value.size()))), operator == Operator.EQUAL)
-                : compared(operator, literal(value));
+                : comparedWithAny(operator, literals(value));
     }
 
     /**
@@ -37,15 +37,21 @@ record StatusTest(ClaimTable table, ClaimSetting setting) {
         return StatusValue.literal(setting.inlined(value, table));
     }
 
+    /** The same for a parameter that may be bound to several constants, of which it holds at least one. */
+    List<Optional<String>> literals(Tokens value) {
+        return setting.choices(value, table).stream().map(this::literal).toList();
+    }
+
     /**
      * Returns the states that can pass {@code status IN (…)}, or {@code status NOT IN (…)} if {@code truth} is false.
      *
-     * @param values the items of the list; an item is empty if its value is unknown
+     * @param items the {@link #literals} of each item of the list
      */
-    Predicate<RowState> in(List<Optional<String>> values, boolean truth) {
-        List<Predicate<RowState>> tests = values.stream()
+    Predicate<RowState> in(List<List<Optional<String>>> items, boolean truth) {
+        Operator operator = truth ? Operator.EQUAL : Operator.DIFFERENT;
+        List<Predicate<RowState>> tests = items.stream()
                 .distinct()
-                .map(value -> compared(truth ? Operator.EQUAL : Operator.DIFFERENT, value))
+                .map(item -> comparedWithAny(operator, item))
                 .toList();
         return truth ? RowCondition.any(tests) : RowCondition.all(tests);
     }
@@ -56,6 +62,11 @@ record StatusTest(ClaimTable table, ClaimSetting setting) {
         return truth && flag
                 ? compared(Operator.EQUAL, Optional.of("1"))
                 : compared(truth ? Operator.DIFFERENT : Operator.EQUAL, Optional.of("0"));
+    }
+
+    private Predicate<RowState> comparedWithAny(Operator operator, List<Optional<String>> literals) {
+        return RowCondition.any(
+                literals.stream().map(each -> compared(operator, each)).toList());
     }
 
     private Predicate<RowState> compared(Operator operator, Optional<String> literal) {
@@ -89,17 +100,19 @@ record StatusTest(ClaimTable table, ClaimSetting setting) {
         };
     }
 
-    private List<Optional<String>> members(Tokens array) {
+    private List<List<Optional<String>>> members(Tokens array) {
         TokenCursor cursor = TokenCursor.of(array);
         if (array.is(0, "ARRAY") && array.is(1, "[") && cursor.groupEnd(1) == array.size() - 1) {
-            return cursor.split(2, array.size() - 1).stream().map(this::literal).toList();
+            return cursor.split(2, array.size() - 1).stream()
+                    .map(this::literals)
+                    .toList();
         }
         return StatusValue.literal(array)
                 .filter(text -> text.matches("\\{[^{}\\\\]*}"))
                 .map(text -> Stream.of(text.substring(1, text.length() - 1).split(",", -1))
-                        .map(each ->
-                                Optional.of(StatusValue.normalize(each.strip().replace("\"", ""))))
+                        .map(each -> List.of(
+                                Optional.of(StatusValue.normalize(each.strip().replace("\"", "")))))
                         .toList())
-                .orElse(List.of(Optional.empty()));
+                .orElse(List.of(List.of(Optional.empty())));
     }
 }

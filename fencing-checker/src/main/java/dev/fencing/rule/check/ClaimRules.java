@@ -108,6 +108,16 @@ final class ClaimRules {
         List<Move> moves =
                 runsOnce ? List.of() : ClaimProof.moves(write, target, declared.proofRules(), setting, hasNoClaim);
         ProtocolRules protocol = new ProtocolRules(protocols, table, wording);
+        if (origin.context().values().selectFirst()) {
+            List<Move> purges =
+                    moves.stream().map(move -> move.by(Move.Role.PURGE)).toList();
+            protocol.add(declared.step().script(), write.at(), setting, purges);
+            Diagnostic alone = ClaimMessages.ofNonJobWriter(table, nextEpoch(table, wording), wording);
+            return verdict.equals(ClaimVerdict.Sound.UNCLAIMED)
+                    ? WriteOutcome.of(checkContext(write, table, ClaimVerdict.Sound.UNCLAIMED, wording)
+                            .or(() -> protocol.checkOverruling(purges, alone)))
+                    : WriteOutcome.violation(alone);
+        }
         protocol.add(declared.step().script(), write.at(), setting, moves);
         FixAdvisor advisor = declared.advisor(origin);
         if (verdict instanceof ClaimVerdict.Sound sound) {

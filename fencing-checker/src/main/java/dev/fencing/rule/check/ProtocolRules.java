@@ -65,12 +65,9 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
     private static List<String> literals(Tokens at, ClaimSetting setting) {
         return at.list().stream()
                 .flatMap(token -> token.kind() == TokenKind.PARAMETER
-                        ? setting
-                                .bound()
-                                .apply(token)
-                                .flatMap(BoundValue::constant)
+                        ? setting.bound().apply(token).stream()
+                                .flatMap(value -> Stream.concat(value.constant().stream(), value.choices().stream()))
                                 .map(BoundValue.Constant::value)
-                                .stream()
                         : Stream.of(token.value())
                                 .filter(any -> token.kind() == TokenKind.STRING || token.kind() == TokenKind.NUMBER))
                 .toList();
@@ -81,7 +78,7 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
         return protocols
                 .of(name())
                 .flatMap(protocol -> moves.stream()
-                        .filter(move -> move.role() != Move.Role.OVERRULE)
+                        .filter(move -> !move.role().needsWholeProtocol())
                         .flatMap(move -> protocol.faultOf(move).stream().map(fault -> {
                             Diagnostic found = messages().of(move, fault, statusTest(protocol, List.of()));
                             // The whole condition of a claim must go on admitting the jobs that wait.
@@ -103,7 +100,7 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
      */
     Optional<Diagnostic> checkOverruling(List<Move> moves, Diagnostic alone) {
         List<Move> overruling =
-                moves.stream().filter(move -> move.role() == Move.Role.OVERRULE).toList();
+                moves.stream().filter(move -> move.role().needsWholeProtocol()).toList();
         return protocols
                 .of(name())
                 .filter(any -> !overruling.isEmpty())

@@ -62,7 +62,7 @@ public final class ProtocolSteps {
             case CLAIM -> "claim";
             case HOLDER -> "worker";
             case CHECK -> "check";
-            case OTHER, OVERRULE, UNFENCED -> "other";
+            case OTHER, OVERRULE, PURGE, UNFENCED -> "other";
         };
         return new JobStep(
                 table.name().toString(),

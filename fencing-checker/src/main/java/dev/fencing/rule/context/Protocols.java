@@ -124,7 +124,7 @@ public final class Protocols {
             settled.put(table.getKey(), protocol);
             boolean isWhole = protocol.hasWorker() && unreadFile(table.getKey()).isEmpty();
             differs |= moves.stream()
-                    .anyMatch(move -> (move.role() == Move.Role.OVERRULE && !isWhole)
+                    .anyMatch(move -> (move.role().needsWholeProtocol() && !isWhole)
                             || protocol.faultOf(move).isPresent());
         }
         return differs;

@@ -98,7 +98,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
             case CLAIM -> "worker B claims it";
             case CHECK -> "A passes its claim check";
             case HOLDER, UNFENCED -> "A " + change(move);
-            case OTHER, OVERRULE -> "other code " + change(move);
+            case OTHER, OVERRULE, PURGE -> "other code " + change(move);
         };
     }
 

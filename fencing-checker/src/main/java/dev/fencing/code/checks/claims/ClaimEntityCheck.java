@@ -17,6 +17,7 @@ import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mybatis.InheritedWrites;
+import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.RestExports;
 import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.resolve.Member;
@@ -248,6 +249,7 @@ public final class ClaimEntityCheck {
         if (!isReported || ManagedEntities.deletes(method)) {
             generated
                     .changedBy(at, use)
+                    .filter(table -> !isPurge(at, use, claimTable(table), rules, findings))
                     .forEach(table -> isProved(
                             at.member(),
                             use.at(),
@@ -259,6 +261,13 @@ public final class ClaimEntityCheck {
                             rules,
                             findings));
         }
+    }
+
+    /** The condition of a derived delete says nothing about the jobs to which it cascades. */
+    private boolean isPurge(Mention at, SqlUse use, ClaimTable table, RowStatementCheck rules, FileFindings findings) {
+        return ImplicitWrites.table(use).flatMap(declarations::claim).equals(Optional.of(table))
+                && claimed.stream().noneMatch(each -> each.table().equals(table) && cascadesToJobs(each.entity()))
+                && rules.provesPurge(at.member(), use.at(), findings);
     }
 
     private void check(UnexplainedCalls.Found found, FileFindings findings) {

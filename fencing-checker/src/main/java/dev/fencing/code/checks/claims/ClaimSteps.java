@@ -15,6 +15,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.summary.PassedConstants;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
@@ -281,7 +282,13 @@ final class ClaimSteps {
     }
 
     static WriteContext contextOf(MethodState body, Callee callee, SqlUse use) {
-        return WriteContext.NONE.with(List.of(), (name, ordinal) -> parameter(body, callee, use, name, ordinal));
+        return WriteContext.NONE.with(
+                List.of(),
+                (name, ordinal) -> body.module()
+                        .methods()
+                        .signature(callee)
+                        .flatMap(method -> PassedConstants.of(body.module()).boundIn(method, use, name, ordinal))
+                        .or(() -> parameter(body, callee, use, name, ordinal)));
     }
 
     /** Identifies a parameter of a statement in an annotation by the method parameter that is bound to it. */

@@ -9,6 +9,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.summary.PassedConstants;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
@@ -32,11 +33,10 @@ public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {
         ProgramIndex module = declared.module();
         for (Member method : CallGraph.of(module).members(file)) {
             if (LockedQueries.isLocked(method)) {
-                List<SqlUse> uses = declared.uses(module.methods().callee(method));
-                Stream<String> texts = uses.isEmpty()
-                        ? LockedQueries.derived(module, method).stream()
-                        : uses.stream().flatMap(this::texts);
-                texts.forEach(text -> check(method, method.method().span(), text, WriteContext.NONE, findings));
+                for (SqlUse use : declared.withDerived(module.methods().callee(method))) {
+                    WriteContext context = PassedConstants.of(module).contextOf(method, use);
+                    texts(use).forEach(text -> check(method, method.method().span(), text, context, findings));
+                }
             }
         }
         for (MethodState body : bodies) {

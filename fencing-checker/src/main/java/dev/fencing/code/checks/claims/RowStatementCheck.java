@@ -1,14 +1,19 @@
 package dev.fencing.code.checks.claims;
 
+import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.JavaChecks;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.models.orm.LockedQueries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.summary.PassedConstants;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
@@ -27,7 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Gives the statements that locked rows stand for to the rules for SQL, and so to their table's protocol. */
+/**
+ * Gives the statements that locked rows and derived deletes stand for to the rules for SQL, and so to their table's
+ * protocol.
+ */
 public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueries queries) {
     /**
      * Checks the statements of one change of an entity, and returns the first error, which the caller reports in its
@@ -47,6 +55,41 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
             result.sites().stream().filter(any -> errors.isEmpty()).forEach(findings::add);
         }
         return errors.stream().findFirst();
+    }
+
+    /**
+     * Whether a method such as {@code deleteByStatus} deletes only jobs that no worker can get any more. Spring Data
+     * selects the entities without a lock, and then deletes each by its key.
+     */
+    boolean provesPurge(Member method, Span at, FileFindings findings) {
+        DeclaredSql declared = new DeclaredSql(module, Map.of());
+        Optional<String> statement = LockedQueries.derivedDelete(module, method)
+                .filter(any -> !method.hasBody()
+                        && method.method().annotations().stream().allMatch(RowStatementCheck::keepsQuery));
+        if (statement.isEmpty()) {
+            return false;
+        }
+        SqlText text = SqlText.builder().appendAt(statement.get(), at.start()).build();
+        WriteContext passed =
+                PassedConstants.of(module).contextOf(method, declared.bound(method, text, Operation.Language.ENTITIES));
+        JavaPlace place = new JavaPlace(
+                new JavaPlace.Permission.None(),
+                false,
+                true,
+                true,
+                Bindings.unknown(),
+                Optional.empty(),
+                passed.with(List.of(), new SelectedFirst(passed.values())));
+        CheckResult result =
+                queries.check(method.in().file().path(), module.sql().parse(text), place);
+        boolean isProved = result.findings().isEmpty() && !result.sites().isEmpty();
+        result.sites().stream().filter(any -> isProved).forEach(findings::add);
+        return isProved;
+    }
+
+    /** An unknown annotation may be composed of {@code @Query}. */
+    private static boolean keepsQuery(Annotation annotation) {
+        return annotation.is("Transactional") || annotation.is("Modifying") || annotation.is("Lock");
     }
 
     /** Reports the claim checks in Java that pass for a job which has been given up. */
@@ -85,6 +128,18 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
                 Optional.empty(),
                 context);
         return statement.namesEntity() ? queries.check(path, text, place) : sql.java(path, text, place, Notation.SQL);
+    }
+
+    private record SelectedFirst(WriteContext.Values values) implements WriteContext.Values {
+        @Override
+        public Optional<BoundValue> boundTo(String name, int ordinal) {
+            return values.boundTo(name, ordinal);
+        }
+
+        @Override
+        public boolean selectFirst() {
+            return true;
+        }
     }
 
     private record OfHeldRow(RowLock selectHeldRow) implements WriteContext.Values {

@@ -65,8 +65,10 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps) {
         WriteContext context = ClaimContext.of(body, use, WriteContext.NONE);
         WriteContext.Values recorded = (name, ordinal) -> {
             bound.put(name + "#" + ordinal, use.bound(name, ordinal, placeholders));
+            Optional<BoundValue> value = context.values().boundTo(name, ordinal);
             return Optional.of(BoundValue.named(name + "#" + ordinal)
-                    .with(context.values().boundTo(name, ordinal).flatMap(BoundValue::constant)));
+                    .with(value.flatMap(BoundValue::constant))
+                    .passing(value.map(BoundValue::choices).orElse(List.of())));
         };
         return steps.in(use, context.with(context.configuredTables(), recorded), ClaimStatements::claimsIn)
                 .flatMap(claim -> claim.tickets().stream())

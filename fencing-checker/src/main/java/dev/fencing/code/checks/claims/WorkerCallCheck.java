@@ -14,6 +14,7 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.summary.PassedConstants;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
@@ -201,7 +202,12 @@ public final class WorkerCallCheck {
             return true;
         }
         return Budget.separately(() -> Stream.concat(
-                                declared.uses(callee).stream().flatMap(use -> steps.in(use, WriteContext.NONE, search)),
+                                declared.uses(callee).stream()
+                                        .flatMap(use -> steps.in(
+                                                use,
+                                                PassedConstants.of(graph.module())
+                                                        .contextOf(member, use),
+                                                search)),
                                 summaries.body(callee).stream()
                                         .flatMap(body -> body.uses().stream()
                                                 .flatMap(use -> steps.in(

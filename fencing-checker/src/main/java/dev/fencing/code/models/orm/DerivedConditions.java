@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class DerivedConditions {
     private static final Pattern NAME =
-            Pattern.compile("(?:find|read|get|query)\\w*?By(\\p{Lu}\\w*?)(?:OrderBy\\p{Lu}\\w*)?");
+            Pattern.compile("(?:find|read|get|query|delete|remove)\\w*?By(\\p{Lu}\\w*?)(?:OrderBy\\p{Lu}\\w*)?");
     private static final Map<String, String> OPERATORS = Map.ofEntries(
             Map.entry("", "= ?"),
             Map.entry("Equals", "= ?"),

@@ -11,7 +11,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
 import java.util.Optional;
 
-/** Recognises the queries whose rows JPA locks. */
+/** Recognises the queries whose rows JPA locks, and those that Spring Data derives from a method's name. */
 public final class LockedQueries {
 
     private LockedQueries() {}
@@ -36,6 +36,19 @@ public final class LockedQueries {
 
     /** Returns the query of a repository's method such as {@code findByIdAndEpoch}. */
     public static Optional<String> derived(ProgramIndex module, Member method) {
+        return isDelete(method) ? Optional.empty() : derived(module, method, "SELECT e");
+    }
+
+    /** Returns the statement with the condition of a method such as {@code deleteByStatus}. */
+    public static Optional<String> derivedDelete(ProgramIndex module, Member method) {
+        return isDelete(method) ? derived(module, method, "DELETE") : Optional.empty();
+    }
+
+    private static boolean isDelete(Member method) {
+        return method.method().name().matches("(delete|remove).*");
+    }
+
+    private static Optional<String> derived(ProgramIndex module, Member method, String verb) {
         return new Repositories(module)
                 .entity(StaticType.of(method.className()))
                 .flatMap(type -> Entities.of(module).of(type.name()))
@@ -43,6 +56,6 @@ public final class LockedQueries {
                                 method.method(),
                                 name -> module.fieldSignature(entity.className(), name)
                                         .isPresent())
-                        .map(condition -> "SELECT e FROM " + entity.name() + " e WHERE " + condition));
+                        .map(condition -> verb + " FROM " + entity.name() + " e WHERE " + condition));
     }
 }

@@ -1,0 +1,232 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.Usages;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.BoundValue.Constant;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the constants that the program passes for a bound value, as {@code Status.DONE} in
+ * {@code jobs.purge(Status.DONE)}. The elements of a list count as its constants. One unknown value or caller leaves
+ * none.
+ */
+public final class PassedConstants {
+
+    /**
+     * A name in a statement that stands for a parameter itself, or for the name of its enum constant. The lexer drops
+     * the last parenthesis of {@code :#{#status.name()}}.
+     */
+    private static final Pattern WHOLE_PARAMETER = Pattern.compile("([\\w$]*+)(\\.name\\(?)?");
+
+    /**
+     * An expression whose value may be bound.
+     *
+     * @param isInPlace whether the library gets it at once, so that no code can change a list
+     * @param conversion the method that turns an enum constant into a string on the way; empty if there is none
+     */
+    private record Source(Mention value, boolean isInPlace, String conversion) {}
+
+    private final ProgramIndex module;
+    private final IdentityHashMap<Object, List<Constant>> known = new IdentityHashMap<>();
+
+    private PassedConstants(ProgramIndex module) {
+        this.module = module;
+    }
+
+    public static PassedConstants of(ProgramIndex module) {
+        return module.shared(PassedConstants.class, "", () -> new PassedConstants(module));
+    }
+
+    /** Returns a context that knows only the values which {@link #boundIn} describes. */
+    public WriteContext contextOf(Member method, SqlUse use) {
+        return WriteContext.NONE.with(List.of(), (name, ordinal) -> boundIn(method, use, name, ordinal));
+    }
+
+    /** Describes a bind parameter of a method that a library implements, if its callers pass only constants. */
+    public Optional<BoundValue> boundIn(Member method, SqlUse use, String name, int ordinal) {
+        List<Parameter> parameters = method.method().parameters();
+        Matcher whole = WHOLE_PARAMETER.matcher(name);
+        if (!whole.matches()
+                || !(use.bound(whole.group(1), ordinal, new Placeholders(parameters.size()))
+                                .map(SqlUse.Bound::source)
+                                .orElse(null)
+                        instanceof Bindings.Source.Other source)) {
+            return Optional.empty();
+        }
+        int position = parameters.stream().map(Parameter::name).toList().indexOf(source.what());
+        List<Constant> constants =
+                position < 0 ? List.of() : search(parameters.get(position), () -> arguments(method, position, ""));
+        if (whole.group(2) != null) {
+            constants = constants.stream().allMatch(PassedConstants::isEnum)
+                    ? constants.stream()
+                            .map(each -> Constant.string(each.value()))
+                            .toList()
+                    : List.of();
+        }
+        boolean isNative = method.method().annotations().stream()
+                .anyMatch(each -> each.is("NativeQuery")
+                        || each.value("nativeQuery")
+                                .filter(value -> !Trees.isLiteral(value, "false"))
+                                .isPresent());
+        return with(BoundValue.named(source.what() + (whole.group(2) == null ? "" : ".name()")), constants, isNative);
+    }
+
+    /** Adds the constants to the description of a value that a method binds itself. */
+    BoundValue addTo(BoundValue described, Mention value, SqlUse use) {
+        boolean isNative = use.language() != Operation.Language.ENTITIES
+                && use.library().filter(each -> each.name().equals("JPA")).isPresent();
+        return described.constant().isPresent() || !described.choices().isEmpty()
+                ? described
+                : with(described, search(value.at(), () -> List.of(new Source(value, true, ""))), isNative)
+                        .orElse(described);
+    }
+
+    /** A native query of JPA binds an enum in its own way, whatever the entity's mapping is. */
+    private static Optional<BoundValue> with(BoundValue value, List<Constant> constants, boolean isNative) {
+        return constants.isEmpty() || (isNative && constants.stream().anyMatch(PassedConstants::isEnum))
+                ? Optional.empty()
+                : Optional.of(value.passing(constants));
+    }
+
+    private static boolean isEnum(Constant constant) {
+        return !constant.enumNames().isEmpty();
+    }
+
+    private List<Constant> search(Object key, Supplier<List<Source>> first) {
+        if (!known.containsKey(key)) {
+            known.put(key, Budget.separately(() -> constants(first.get())).orElse(List.of()));
+        }
+        return known.getOrDefault(key, List.of());
+    }
+
+    private List<Constant> constants(List<Source> first) {
+        if (first.isEmpty()) {
+            return List.of();
+        }
+        Set<Constant> found = new LinkedHashSet<>();
+        Worklist<Source> pending =
+                Worklist.byIdentity(first.get(0), each -> each.value().at());
+        first.forEach(pending::add);
+        for (Source next : pending) {
+            Budget.spend(50);
+            BodyTypes types = BodyTypes.in(module, next.value().member());
+            Optional<Constant> constant = constant(types, next);
+            List<Source> sources = constant.isPresent() ? List.of() : sources(types, next);
+            if (constant.isEmpty() && sources.isEmpty()) {
+                return List.of();
+            }
+            constant.ifPresent(found::add);
+            sources.forEach(pending::add);
+        }
+        return List.copyOf(found);
+    }
+
+    private Optional<Constant> constant(BodyTypes types, Source source) {
+        Expression value = source.value().at();
+        Optional<Constant> constant = value instanceof Expression.Text text
+                ? Optional.of(Constant.string(text.text().text()))
+                : value instanceof Expression.Value literal
+                        ? Constant.ofLiteral(literal.asWritten())
+                        : ClaimValues.constant(module, types, value);
+        return source.conversion().isEmpty()
+                ? constant
+                : constant.filter(PassedConstants::isEnum)
+                        .flatMap(any -> ClaimValues.converted(module, types, value, source.conversion()));
+    }
+
+    /** Returns all expressions whose value one may have; none if they are unknown. */
+    private List<Source> sources(BodyTypes types, Source source) {
+        Member member = source.value().member();
+        Expression value = source.value().at();
+        BodySyntax syntax = types.syntax();
+        String conversion = source.conversion();
+        int position = syntax.variable(value).map(member::positionOf).orElse(-1);
+        if (position >= 0) {
+            return syntax.isReassigned(value) ? List.of() : arguments(member, position, conversion);
+        }
+        List<Expression> own = syntax.sources().of(value);
+        if (own.isEmpty() && value instanceof Expression.Call call) {
+            if (call.arguments().isEmpty() && Set.of("name", "toString").contains(call.name())) {
+                return call.receiver().filter(any -> conversion.isEmpty()).stream()
+                        .map(each -> new Source(new Mention(member, each), false, call.name()))
+                        .toList();
+            }
+            String owner = call.receiver().map(Trees::nameOf).orElse("");
+            // The name of a list is not that of its elements.
+            own = conversion.isEmpty() && Containers.listsElements(owner, call.name(), source.isInPlace())
+                    ? call.arguments()
+                    : List.of();
+        }
+        Stream<Mention> ofField = types.field(value).filter(each -> each.field().isFinal()).stream()
+                .flatMap(each -> each.field().initializer().stream()
+                        .map(initial -> new Mention(
+                                BodyTypes.in(module, each.in(), Optional.empty())
+                                        .member(),
+                                initial)));
+        return (own.isEmpty() ? ofField : own.stream().map(each -> new Mention(member, each)))
+                .map(each -> new Source(each, false, conversion))
+                .toList();
+    }
+
+    /** Returns what is passed for a parameter; nothing if a caller may be unknown. */
+    private List<Source> arguments(Member method, int position, String conversion) {
+        boolean isMany = method.method().parameters().get(position).many();
+        if (method.method().name().equals(BodySyntax.CONSTRUCTOR)
+                || (isMany && method.hasBody())
+                || hasUnseenCaller(method)) {
+            return List.of();
+        }
+        List<List<Source>> passed = new Usages(module)
+                .callsAnywhere(method)
+                .map(use -> use.at() instanceof Expression.Call call
+                        ? call.arguments().stream()
+                                .skip(position)
+                                .limit(isMany ? call.arguments().size() : 1)
+                                .map(each -> new Source(new Mention(use.member(), each), !method.hasBody(), conversion))
+                                .toList()
+                        : List.<Source>of())
+                .toList();
+        return passed.contains(List.<Source>of())
+                ? List.of()
+                : passed.stream().flatMap(List::stream).toList();
+    }
+
+    private boolean hasUnseenCaller(Member method) {
+        CallGraph graph = CallGraph.of(module);
+        EntryPoints entries = EntryPoints.of(graph);
+        return (method.hasBody()
+                        && (entries.isCalledByFramework(method)
+                                || entries.of(method).isPresent()))
+                || entries.mayHaveUnseenCaller(method)
+                || Links.of(graph).to(method).stream()
+                        .anyMatch(link -> link.caller().isCompiled()
+                                || !link.call().name().equals(method.method().name()));
+    }
+}

@@ -1,0 +1,3 @@
+package example;
+
+enum Status { PENDING, RUNNING, DONE, FAILED, CANCELLED }
