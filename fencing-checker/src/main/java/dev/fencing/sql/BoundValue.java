@@ -44,7 +44,10 @@ public record BoundValue(
         PRESENT_TIME,
         /** The value contains a random UUID that was generated in the same call of the Java method. */
         UNIQUE,
-        /** The value, or each of its elements, is one of the choices that other code passes. For internal use. */
+        /**
+         * Other code passes the value: the column that it has read, or one of the choices for it or its elements. For
+         * internal use.
+         */
         PASSED,
         OTHER
     }
@@ -114,6 +117,16 @@ public record BoundValue(
     /** For internal use: returns this value with the constants that other code passes for it. */
     public BoundValue passing(List<Constant> constants) {
         return new BoundValue(identity, increment, selected, constant, Kind.PASSED, read, constants);
+    }
+
+    /** For internal use: returns this value as one that other code has read from a column. */
+    public BoundValue passing(Selected column) {
+        return new BoundValue(identity, increment, selected, constant, Kind.PASSED, Optional.of(column), choices);
+    }
+
+    /** For internal use: returns this value without what only other code shows about it. */
+    public BoundValue withoutPassed() {
+        return kind == Kind.PASSED ? new BoundValue(identity, increment, selected, constant, Kind.OTHER) : this;
     }
 
     public BoundValue with(Selected query) {

@@ -501,16 +501,30 @@ final class ExecutedSql {
                 .findFirst();
     }
 
-    /** Returns the position of the parameter of such a method that is itself bound to a parameter of its statement. */
-    Optional<Integer> parameter(Member method, String name, int ordinal) {
+    /** A parameter of a method, or one property of it. */
+    record Argument(int position, Optional<String> property) {}
+
+    /** Returns what such a method binds to a parameter of its statement. */
+    Optional<Argument> operand(Member method, String name, int ordinal) {
         List<Parameter> parameters = method.method().parameters();
+        String[] path = name.replaceFirst("\\($", "").split("\\.", -1);
         return texts(method).stream()
                 .findFirst()
                 .flatMap(each -> each.use().bound(name, ordinal, Placeholders.in(each.text())))
                 .map(bound -> parameters.stream().map(Parameter::span).toList().indexOf(bound.at()))
-                .filter(position -> position >= 0
-                        && Containers.isValue(
-                                module.qualified(parameters.get(position).type(), method.in())));
+                .filter(position -> position >= 0)
+                .flatMap(position -> {
+                    String type = module.qualified(parameters.get(position).type(), method.in());
+                    return Containers.isValue(type)
+                            ? Optional.of(new Argument(position, Optional.empty()))
+                            : Optional.of(path[path.length - 1])
+                                    .filter(property -> path.length <= 2
+                                            && module.field(type, property).isPresent()
+                                            && (path.length == 1
+                                                    || module.field(type, path[0])
+                                                            .isEmpty()))
+                                    .map(property -> new Argument(position, Optional.of(property)));
+                });
     }
 
     Optional<LockedValues> values(Member member) {

@@ -9,9 +9,11 @@ import dev.fencing.code.locks.Locks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.TokenKind;
 import dev.fencing.table.RowLock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,8 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Proves that a statement runs while the locks of an earlier one are held, as a claim that locks first needs. */
 public final class LockProofs implements Locks {
@@ -105,22 +110,56 @@ public final class LockProofs implements Locks {
     public Optional<BoundValue> passedTo(Member member, int position) {
         List<Object> key = List.of(member, position);
         if (!arguments.containsKey(key)) {
-            arguments.put(key, fromAllCallers(member, position));
+            arguments.put(key, fromAllCallers(member, (values, call) -> locked(values, call, position)));
         }
         return arguments.getOrDefault(key, Optional.empty());
     }
 
-    /** Each caller has to be evaluated, so the search ends at the first one that passes no locked column. */
-    private Optional<BoundValue> fromAllCallers(Member member, int position) {
+    @Override
+    public Optional<BoundValue.Selected> readByCallers(Member member, int position, Optional<String> component) {
+        List<Object> key = List.of(member, position, component);
+        if (!arguments.containsKey(key)) {
+            arguments.put(
+                    key,
+                    fromAllCallers(
+                            member,
+                            (values, call) ->
+                                    values.passedIn(call, position, component).map(BoundValue.named("")::with)));
+        }
+        return arguments.getOrDefault(key, Optional.empty()).flatMap(BoundValue::selected);
+    }
+
+    @Override
+    public boolean isPassedRow(Member member) {
+        List<Parameter> parameters = member.method().parameters();
+        return model.has(member, Effect.CHECKS)
+                && IntStream.range(0, parameters.size())
+                        .anyMatch(position -> components(member, parameters.get(position))
+                                .anyMatch(component -> readByCallers(member, position, component)
+                                        .isPresent()));
+    }
+
+    /** Returns the parts of a parameter that may hold a column: itself, and the fields of its type or its elements. */
+    private Stream<Optional<String>> components(Member member, Parameter parameter) {
+        String type = model.graph.body(member).typeOf(parameter).content().name();
+        return Stream.concat(
+                Stream.of(Optional.empty()),
+                model.module().type(type).stream()
+                        .flatMap(each -> each.type().fields().stream())
+                        .map(field -> Optional.of(field.name())));
+    }
+
+    /** Each caller has to be evaluated, so the search ends at the first one that passes no column. */
+    private Optional<BoundValue> fromAllCallers(
+            Member member, BiFunction<LockedValues, Expression.Call, Optional<BoundValue>> argument) {
         if (member.hasBody() && EntryPoints.of(model.graph).of(member).isPresent()) {
             return Optional.empty();
         }
         List<BoundValue> all = new ArrayList<>();
         for (Links.Link link : model.links().to(member)) {
             Optional<BoundValue> passed = link.call().arguments().size()
-                                    == member.method().parameters().size()
-                            && !model.graph.body(link.caller()).syntax().isReference(link.call())
-                    ? traced(link.caller(), values -> argument(values, link.call(), position))
+                            == member.method().parameters().size()
+                    ? traced(link.caller(), values -> argument.apply(values, link.call()))
                     : Optional.empty();
             if (passed.isEmpty()) {
                 return passed;
@@ -129,26 +168,43 @@ public final class LockProofs implements Locks {
         }
         boolean agree = all.stream()
                         .map(value -> value.selected()
-                                .map(column -> List.of(column.queryText(), column.column(), value.increment())))
+                                .map(column -> List.of(
+                                        column.queryText(), constantsOf(column), column.column(), value.increment())))
                         .distinct()
                         .count()
                 == 1;
         return agree ? Optional.of(all.get(0)) : Optional.empty();
     }
 
-    private static Optional<BoundValue> argument(LockedValues values, Expression.Call call, int position) {
-        return values.argumentAt(call.arguments().get(position).span())
+    private static List<Optional<BoundValue.Constant>> constantsOf(BoundValue.Selected column) {
+        return column.query().list().stream()
+                .filter(token -> token.kind() == TokenKind.PARAMETER)
+                .map(token -> column.bound().apply(token).flatMap(BoundValue::constant))
+                .toList();
+    }
+
+    /** The argument of a method reference has the span of its call. */
+    private static Optional<BoundValue> locked(LockedValues values, Expression.Call call, int position) {
+        return Optional.of(call.arguments().get(position).span())
+                .filter(argument -> !argument.equals(call.span()))
+                .flatMap(values::argumentAt)
                 .map(argument -> values.of(argument, List.of(call)))
                 .filter(value -> value.selected().isPresent());
     }
 
     @Override
     public Optional<BoundValue> boundIn(Member method, String name, int ordinal) {
-        return model.sql
-                .parameter(method, name, ordinal)
-                .flatMap(position -> passedTo(method, position)
-                        .map(value -> LockedValues.asParameter(
-                                method.method().parameters().get(position).name(), value)));
+        return model.sql.operand(method, name, ordinal).flatMap(operand -> {
+            String identity =
+                    method.method().parameters().get(operand.position()).name();
+            return Optional.of(operand.position())
+                    .filter(any -> operand.property().isEmpty())
+                    .flatMap(position -> passedTo(method, position))
+                    .map(value -> LockedValues.asParameter(identity, value))
+                    .or(() -> readByCallers(method, operand.position(), operand.property())
+                            .map(BoundValue.named(identity
+                                    + operand.property().map(each -> "." + each).orElse(""))::passing));
+        });
     }
 
     private <T> Optional<T> traced(Member member, Function<LockedValues, Optional<T>> trace) {

@@ -19,6 +19,7 @@ public final class QueryResults {
             "first",
             "one",
             "single",
+            "singleValue",
             "optional",
             "list",
             "toList",

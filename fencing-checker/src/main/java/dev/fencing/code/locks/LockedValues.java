@@ -61,6 +61,9 @@ public final class LockedValues {
                 file,
                 call -> !evaluated.executedBy(call).isEmpty(),
                 (call, component) -> locks.returnedBy(member, call, component),
+                (variable, component) -> Optional.of(member.positionOf(variable))
+                        .filter(position -> position >= 0)
+                        .flatMap(position -> locks.readByCallers(member, position, component)),
                 evaluated::type);
     }
 
@@ -112,7 +115,7 @@ public final class LockedValues {
                 total,
                 column.flatMap(each -> selected(each, writes)).or(() -> passed.flatMap(BoundValue::selected)),
                 evaluated.constant(source),
-                kind(source),
+                column.filter(each -> !isOwn(each)).isPresent() ? BoundValue.Kind.PASSED : kind(source),
                 column.flatMap(this::selected),
                 choices(source));
     }
@@ -143,7 +146,26 @@ public final class LockedValues {
 
     /** Returns the column that a value was read from, whether or not its row is locked. */
     public Optional<QueryColumn> column(Expression value) {
-        return columns.of(value).map(column -> new QueryColumn(column.query(), column.label()));
+        return columns.of(value)
+                .filter(LockedValues::isOwn)
+                .map(column -> new QueryColumn((Expression.Call) column.query(), column.label()));
+    }
+
+    /**
+     * Returns the column that a call passes in an argument, or in a component of it, whether or not its row is locked.
+     */
+    public Optional<BoundValue.Selected> passedIn(Expression.Call call, int position, Optional<String> component) {
+        Span argument = call.arguments().get(position).span();
+        return (argument.equals(call.span())
+                        ? columns.ofInput(argument, component)
+                        : argumentAt(argument).flatMap(value -> columns.of(value, component)))
+                .filter(column -> column.increment() == 0)
+                .flatMap(this::selected);
+    }
+
+    /** Whether the method runs the query, itself or in a callee. */
+    private static boolean isOwn(ResultColumns.Column column) {
+        return column.query() instanceof Expression.Call;
     }
 
     /**
@@ -156,7 +178,7 @@ public final class LockedValues {
         return results.size() != 1
                 ? Optional.empty()
                 : columns.of(results.get(0), component)
-                        .filter(column -> column.increment() == 0)
+                        .filter(column -> column.increment() == 0 && isOwn(column))
                         .flatMap(this::selected);
     }
 
@@ -224,8 +246,9 @@ public final class LockedValues {
 
     private Optional<BoundValue.Selected> selected(ResultColumns.Column column, List<Expression.Call> writes) {
         return selected(column)
-                .filter(any ->
-                        !writes.isEmpty() && writes.stream().allMatch(write -> holdsLocks(column.query(), write)));
+                .filter(any -> column.query() instanceof Expression.Call query
+                        && !writes.isEmpty()
+                        && writes.stream().allMatch(write -> holdsLocks(query, write)));
     }
 
     private Optional<BoundValue.Selected> selected(ResultColumns.Column column) {
@@ -236,6 +259,6 @@ public final class LockedValues {
                 .toList();
         return texts.stream().map(SqlText::text).distinct().count() == 1
                 ? Optional.of(evaluated.resultColumn(uses, texts.get(0), column.label()))
-                : column.inCallee();
+                : column.elsewhere();
     }
 }

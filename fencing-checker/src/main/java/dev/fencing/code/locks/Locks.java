@@ -39,7 +39,17 @@ public interface Locks {
         return Optional.empty();
     }
 
-    /** The same for a bind parameter of the statement in a method's annotation. */
+    /** Returns the column that every caller passes for a parameter or a component of it, even without a lock. */
+    default Optional<BoundValue.Selected> readByCallers(Member member, int position, Optional<String> component) {
+        return Optional.empty();
+    }
+
+    /** Whether that is so for any parameter of a method that may write a claim table. */
+    default boolean isPassedRow(Member member) {
+        return false;
+    }
+
+    /** Describes in both ways a bind parameter of a method that a library implements. */
     default Optional<BoundValue> boundIn(Member method, String name, int ordinal) {
         return Optional.empty();
     }

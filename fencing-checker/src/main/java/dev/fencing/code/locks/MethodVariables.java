@@ -87,6 +87,11 @@ final class MethodVariables {
         return scopes;
     }
 
+    /** Whether a variable is never assigned again, and no element is added to it. */
+    boolean isUnchanged(LocalVariable variable) {
+        return changes(variable).isEmpty();
+    }
+
     /** Returns the only value that is added to a list which starts empty. */
     Optional<Expression> onlyElement(LocalVariable list) {
         List<Expression> changed = changes(list);

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Traces a value back to a result column of a query in the same method: through variables, rows, lists and records. */
+/** Traces a value back to a result column of a query: through variables, rows, lists and records. */
 final class ResultColumns {
 
     /**
@@ -32,9 +32,10 @@ final class ResultColumns {
      *
      * @param label the label, or the position counted from 1
      * @param increment the constant that is added to it
-     * @param inCallee the column, if {@code query} calls a method of the application that runs the query
+     * @param elsewhere the column, if {@code query} calls a method of the application that runs the query, or is a
+     *     parameter for which every caller passes that column
      */
-    record Column(Expression.Call query, String label, long increment, Optional<BoundValue.Selected> inCallee) {
+    record Column(Expression query, String label, long increment, Optional<BoundValue.Selected> elsewhere) {
 
         Column(Expression.Call query, String label, long increment) {
             this(query, label, increment, Optional.empty());
@@ -57,6 +58,7 @@ final class ResultColumns {
     private final SourceFile file;
     private final Predicate<Expression> executes;
     private final BiFunction<Expression.Call, Optional<String>, Optional<BoundValue.Selected>> returned;
+    private final BiFunction<LocalVariable, Optional<String>, Optional<BoundValue.Selected>> passed;
     private final Function<String, Optional<TypeDeclaration>> types;
 
     /** The expressions that are being traced. A list may be filled from its own elements. */
@@ -68,11 +70,13 @@ final class ResultColumns {
             SourceFile file,
             Predicate<Expression> executes,
             BiFunction<Expression.Call, Optional<String>, Optional<BoundValue.Selected>> returned,
+            BiFunction<LocalVariable, Optional<String>, Optional<BoundValue.Selected>> passed,
             Function<String, Optional<TypeDeclaration>> types) {
         this.variables = variables;
         this.file = file;
         this.executes = executes;
         this.returned = returned;
+        this.passed = passed;
         this.types = types;
     }
 
@@ -83,6 +87,17 @@ final class ResultColumns {
     /** Traces a value, or one of its components. */
     Optional<Column> of(Expression value, Optional<String> component) {
         return trace(value, component.<Part>map(Component::new).orElseGet(Whole::new));
+    }
+
+    /** Traces what a method reference receives from a call such as {@code rows.forEach(this::free)}. */
+    Optional<Column> ofInput(Span reference, Optional<String> component) {
+        return variables
+                .calls()
+                .filter(call -> QueryResults.visitsRows(call.name())
+                        && call.arguments().size() == 1
+                        && call.arguments().get(0).span().equals(reference))
+                .findFirst()
+                .flatMap(call -> rows(call, component.<Part>map(Component::new).orElseGet(Whole::new)));
     }
 
     /** Returns the positive constant of {@code x + 1}, or 0. */
@@ -111,7 +126,7 @@ final class ResultColumns {
         if (value instanceof Expression.Concatenation sum && whole && increment(sum) > 0) {
             return trace(sum.parts().get(0), part)
                     .map(column -> new Column(
-                            column.query(), column.label(), column.increment() + increment(sum), column.inCallee()));
+                            column.query(), column.label(), column.increment() + increment(sum), column.elsewhere()));
         }
         if (value instanceof Expression.Element element
                 && whole
@@ -126,9 +141,8 @@ final class ResultColumns {
                     .orElse(-1);
             return index < 0 ? Optional.empty() : of(created.arguments().get(index));
         }
+        Optional<String> name = part instanceof Component component ? Optional.of(component.name()) : Optional.empty();
         if (value instanceof Expression.Call call) {
-            Optional<String> name =
-                    part instanceof Component component ? Optional.of(component.name()) : Optional.empty();
             return Optional.of(call)
                     .filter(any -> (whole || name.isPresent()) && !executes.test(call))
                     .flatMap(any -> returned.apply(call, name))
@@ -146,7 +160,11 @@ final class ResultColumns {
                 .flatMap(list -> variables
                         .onlyElement(list)
                         .flatMap(element -> trace(element, part))
-                        .filter(column -> !variables.outlives(list, column.query())));
+                        .filter(column -> !variables.outlives(list, column.query()))
+                        .or(() -> Optional.of(list)
+                                .filter(any -> (whole || name.isPresent()) && variables.isUnchanged(list))
+                                .flatMap(parameter -> passed.apply(parameter, name))
+                                .map(column -> new Column(value, column.column(), 0, Optional.of(column)))));
     }
 
     /** Traces the parameter of a row mapper, or of a callback that receives each row. */
@@ -255,9 +273,9 @@ final class ResultColumns {
         if (part instanceof Component component) {
             return type.flatMap(this::plainRecord).map(any -> new Label(Names.snakeCase(component.name())));
         }
-        // Without a class, only queryForList(sql, …) keeps the rows as they are.
+        // Without a class, queryForList(sql, …) keeps the rows as they are, and query() leaves them to the next call.
         return Optional.of(part)
-                .filter(any -> type.isPresent()
+                .filter(any -> type.isPresent() || call.arguments().isEmpty()
                         ? part instanceof Whole
                         : part instanceof Label && call.name().equals("queryForList"));
     }

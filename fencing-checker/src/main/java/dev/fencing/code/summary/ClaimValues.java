@@ -56,9 +56,7 @@ public final class ClaimValues implements LockedValues.Evaluated {
         }
         Optional<Member> declaration = body.place().member().filter(member -> !member.hasBody());
         if (declaration.isPresent()) {
-            return Locks.of(body.module())
-                    .boundIn(declaration.get(), name, ordinal)
-                    .or(() -> PassedConstants.of(body.module()).boundIn(declaration.get(), use, name, ordinal));
+            return PassedConstants.of(body.module()).boundIn(declaration.get(), use, name, ordinal);
         }
         Placeholders all = forms.get(0);
         return use.bound(name, ordinal, all).flatMap(bound -> {

@@ -7,6 +7,7 @@ import dev.fencing.code.dataflow.Invocation;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.locks.Locks;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
@@ -28,6 +29,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
 import dev.fencing.proof.claim.ClaimOutput;
+import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.StatementKinds;
 import java.util.HashMap;
@@ -128,7 +130,8 @@ public final class MethodSummaries {
     /** The signature counts only where no statement or implementation says more. */
     private RejectionSummary withoutBody(Callee callee, RejectionSummary declared) {
         List<ParsedSql> statements = declaredSql.apply(callee);
-        if (!statements.isEmpty() && statements.stream().allMatch(sql::isPlainInsert)) {
+        if (!statements.isEmpty()
+                && statements.stream().allMatch(each -> sql.isPlainInsert(each) || isOfReaper(callee, each))) {
             return RejectionSummary.NONE;
         }
         // The SQL shows that a result tells of a lost claim, also if no parameter is marked.
@@ -164,6 +167,18 @@ public final class MethodSummaries {
                 : implementations.stream()
                         .map(this::rejection)
                         .reduce(areSeen ? RejectionSummary.NONE : declared, RejectionSummary::join);
+    }
+
+    private boolean isOfReaper(Callee callee, ParsedSql statement) {
+        return module.methods()
+                .signature(callee)
+                .filter(method -> sql.acknowledges(statement)
+                        && sql.endsPassedClaim(
+                                statement,
+                                WriteContext.NONE.with(
+                                        List.of(),
+                                        (name, ordinal) -> Locks.of(module).boundIn(method, name, ordinal))))
+                .isPresent();
     }
 
     private boolean isMapperMethod(Callee callee) {

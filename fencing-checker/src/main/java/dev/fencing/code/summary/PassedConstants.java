@@ -7,6 +7,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.locks.Locks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -69,8 +70,14 @@ public final class PassedConstants {
         return WriteContext.NONE.with(List.of(), (name, ordinal) -> boundIn(method, use, name, ordinal));
     }
 
-    /** Describes a bind parameter of a method that a library implements, if its callers pass only constants. */
+    /**
+     * Describes a bind parameter of a method that a library implements, if its callers pass constants or one column.
+     */
     public Optional<BoundValue> boundIn(Member method, SqlUse use, String name, int ordinal) {
+        return constantsIn(method, use, name, ordinal).or(() -> Locks.of(module).boundIn(method, name, ordinal));
+    }
+
+    private Optional<BoundValue> constantsIn(Member method, SqlUse use, String name, int ordinal) {
         List<Parameter> parameters = method.method().parameters();
         Matcher whole = WHOLE_PARAMETER.matcher(name);
         if (!whole.matches()

@@ -38,6 +38,11 @@ public record WriteClassifier(SqlParser parser, UpdateCountRules outcomes, Updat
                 : outcomes.claimCheck(text, false);
     }
 
+    /** Whether a statement is a reaper's, which ends only a claim that each caller has seen expired. */
+    public boolean endsPassedClaim(ParsedSql text, WriteContext context) {
+        return Stream.of(outcomes, outcomesOfQueries).anyMatch(each -> each.endsPassedClaim(text, context));
+    }
+
     /** Whether a statement, in SQL or in JPQL, changes a job's row only for the claim whose epoch it is given. */
     boolean acknowledges(ParsedSql sql) {
         return Stream.of(outcomes, outcomesOfQueries)

@@ -26,7 +26,7 @@ record Repetition(BodyTypes types) {
         Stream<Span> closures = syntax.enclosingClosures(use)
                 .filter(closure -> !runsOnce(closure))
                 .map(Expression::span);
-        return Stream.concat(loops(), closures)
+        return Stream.concat(loops(use), closures)
                 .anyMatch(around -> around.contains(use.span()) && !around.contains(made));
     }
 
@@ -71,7 +71,7 @@ record Repetition(BodyTypes types) {
     }
 
     private boolean isReachedOnce(Expression code) {
-        return loops().noneMatch(loop -> loop.contains(code.span()))
+        return loops(code).noneMatch(loop -> loop.contains(code.span()))
                 && types.syntax().enclosingClosures(code).allMatch(this::libraryRunsOnce);
     }
 
@@ -99,10 +99,16 @@ record Repetition(BodyTypes types) {
                                                         .get(call.arguments().size() - 1)))));
     }
 
-    /** The initializer of a "for" loop runs once, so its body counts by itself too. */
-    private Stream<Span> loops() {
+    /**
+     * The initializer of a "for" loop runs once, so its body counts by itself too. The list of a for-each loop is
+     * computed once.
+     */
+    private Stream<Span> loops(Expression use) {
         return types.syntax()
                 .nodes(Statement.Loop.class)
+                .filter(loop -> loop.over()
+                        .filter(list -> list.span().contains(use.span()))
+                        .isEmpty())
                 .flatMap(loop -> Stream.of(loop.span(), loop.body().span()));
     }
 }

@@ -42,6 +42,8 @@ public final class ClaimProof {
     /** The moves of each part of the write, given whether it is known that no worker runs it. */
     private final List<Function<Boolean, Stream<Move>>> moves = new ArrayList<>();
 
+    private boolean addsOnlyFreeRows = true;
+
     private ClaimProof(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
         this.setting = setting;
         this.write = write;
@@ -54,9 +56,9 @@ public final class ClaimProof {
         ClaimVerdict verdict = new ClaimProof(write, table, rules, setting).verdict();
         // A caller's constants only ever prove a statement. They are tried in every combination, which may be more than
         // the callers pass, and a baseline needs a finding to keep its rule when a caller changes.
-        return verdict instanceof ClaimVerdict.Sound || !setting.hasPassedConstants(write.at())
+        return verdict instanceof ClaimVerdict.Sound || !setting.hasPassedValues(write.at())
                 ? verdict
-                : new ClaimProof(write, table, rules, setting.withoutPassedConstants()).verdict();
+                : new ClaimProof(write, table, rules, setting.withoutPassedValues()).verdict();
     }
 
     /**
@@ -67,11 +69,32 @@ public final class ClaimProof {
     public static List<Move> moves(
             Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting, boolean hasNoClaim) {
         ClaimProof proof = new ClaimProof(write, table, rules, setting);
-        if (!(proof.verdict() instanceof ClaimVerdict.Sound) && setting.hasPassedConstants(write.at())) {
-            ClaimProof own = new ClaimProof(write, table, rules, setting.withoutPassedConstants());
+        if (!(proof.verdict() instanceof ClaimVerdict.Sound) && setting.hasPassedValues(write.at())) {
+            ClaimProof own = new ClaimProof(write, table, rules, setting.withoutPassedValues());
             proof = own.verdict() instanceof ClaimVerdict.Sound || !hasNoClaim ? own : proof;
         }
         return proof.moves.stream().flatMap(part -> part.apply(hasNoClaim)).toList();
+    }
+
+    /**
+     * Whether a write is an upsert or a merge that code without a claim may run: it grants none, in a new row or an old
+     * one.
+     */
+    public static boolean enqueuesOrUpdates(
+            Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
+        if (!isUpsert(write)) {
+            return false;
+        }
+        ClaimProof proof = new ClaimProof(write, table, rules, setting);
+        proof.verdict();
+        List<Move> moves =
+                proof.moves.stream().flatMap(part -> part.apply(true)).toList();
+        return proof.addsOnlyFreeRows && !moves.isEmpty() && moves.stream().allMatch(Move::needsNoClaim);
+    }
+
+    private static boolean isUpsert(Write write) {
+        return write instanceof Write.Merge
+                || (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert);
     }
 
     /** Returns the move of a query that locks a row of the table by its epoch, as a claim check does. */
@@ -213,6 +236,7 @@ public final class ClaimProof {
      */
     private ClaimVerdict added(List<String> columns, List<Select> rows, Scope scope, ClaimVerdict existing) {
         if (rows.isEmpty() || rows.stream().anyMatch(row -> row.values().size() != columns.size())) {
+            addsOnlyFreeRows &= !columns.contains(table.epochColumn());
             return columns.contains(table.epochColumn())
                     ? new ClaimVerdict.UnfencedClaim(
                             "the " + rules.wording().column(table.epochColumn()) + " of its new rows is unknown")
@@ -222,6 +246,7 @@ public final class ClaimProof {
         NewRow check = new NewRow(write, table, scope, columns, takesOver, setting);
         rows.forEach(row -> check.leaseEvidence(row).ifPresent(evidence::add));
         moves.add(any -> check.moves(rows.get(0)));
+        addsOnlyFreeRows &= rows.stream().map(check::verdict).allMatch(ClaimVerdict.Sound.UNCLAIMED::equals);
         return mostSevere(Stream.concat(Stream.of(existing), rows.stream().map(check::verdict))
                 .toList());
     }

@@ -62,22 +62,17 @@ public record ClaimSetting(
         return new ClaimSetting(true, assignsInOrder, bound, locks, held);
     }
 
-    boolean hasPassedConstants(Tokens statement) {
+    boolean hasPassedValues(Tokens statement) {
         return statement.list().stream()
                 .filter(token -> token.kind() == TokenKind.PARAMETER)
                 .flatMap(token -> bound.apply(token).stream())
                 .anyMatch(value -> value.kind() == BoundValue.Kind.PASSED);
     }
 
-    /** Returns the setting of the statement's own method, without the constants that other code passes to it. */
-    ClaimSetting withoutPassedConstants() {
+    /** Returns the setting of the statement's own method, without the values that other code passes to it. */
+    ClaimSetting withoutPassedValues() {
         return new ClaimSetting(
-                inClaimMethod,
-                assignsInOrder,
-                token -> bound.apply(token)
-                        .map(value -> value.kind() == BoundValue.Kind.PASSED ? value.passing(List.of()) : value),
-                locks,
-                held);
+                inClaimMethod, assignsInOrder, token -> bound.apply(token).map(BoundValue::withoutPassed), locks, held);
     }
 
     Optional<BoundValue> boundTo(Term term) {

@@ -9,13 +9,16 @@ import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.SelectItem;
 import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A query that reads the epoch of a claim table, such as {@code SELECT epoch FROM jobs WHERE id = ?}.
@@ -45,6 +48,26 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
         return Query.of(statement).branches().stream()
                 .flatMap(select -> of(select, table).stream())
                 .findFirst();
+    }
+
+    /** Whether a write returns the epoch as it is, in the result column with this name or 1-based position. */
+    public static boolean isReturnedBy(Tokens write, String label, ClaimTable table) {
+        TokenCursor cursor = TokenCursor.of(write);
+        int returning = cursor.find(0, write.size(), "RETURNING");
+        int from = cursor.find(0, write.size(), "FROM");
+        List<Tokens> items = returning < write.size()
+                ? cursor.split(returning + 1, write.size())
+                : write.is(0, "SELECT") && write.is(from + 1, "FINAL") ? cursor.split(1, from) : List.of();
+        // A joined query may have a column of that name too, with the old epoch.
+        return IntStream.range(0, items.size())
+                .anyMatch(i -> items.get(i).size() == 1
+                        && write.nameOf(items.get(i).get(0)).equals(table.epochColumn())
+                        && (label.equals(table.epochColumn()) || label.equals(String.valueOf(i + 1))));
+    }
+
+    /** Whether a query of the kind {@link Kind#SESSION} returns one value, and computes nothing from it. */
+    public static boolean isOnlySessionValue(Tokens query) {
+        return !query.hasAny(",", "+", "-", "*", "/");
     }
 
     private static Optional<EpochQuery> of(Select select, ClaimTable table) {

@@ -211,7 +211,7 @@ final class LockedRows {
                 .filter(each -> each.column().equals(column))
                 .flatMap(each -> setting
                         .boundTo(TermParser.parse(each.value()))
-                        .filter(value -> !value.incremented())
+                        .filter(value -> !value.incremented() && (value.kind() != BoundValue.Kind.PASSED || freesJob()))
                         .flatMap(BoundValue::read)
                         .stream())
                 .flatMap(value -> {
@@ -222,6 +222,13 @@ final class LockedRows {
                 })
                 .filter(origin -> origin.column().equals(column))
                 .findFirst();
+    }
+
+    /** A helper that leaves the job held may be a claim check, which must not pass with an epoch that was only seen. */
+    private boolean freesJob() {
+        return table.hasStatus()
+                ? change.status() == StatusValue.FREE
+                : change.to(table.leaseColumn()).anyMatch(each -> RowChange.isCleared(each.value()));
     }
 
     private boolean isSameRow(RoutineLock lock) {

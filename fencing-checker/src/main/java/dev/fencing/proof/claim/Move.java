@@ -64,6 +64,11 @@ public final class Move {
         return effect.spelling();
     }
 
+    /** Whether code without a claim may make it, at least if the holder notices. */
+    public boolean needsNoClaim() {
+        return role == Role.OTHER || role == Role.OVERRULE;
+    }
+
     public boolean deletes() {
         return effect.deletes();
     }

@@ -101,8 +101,9 @@ final class ClaimRules {
         ClaimVerdict verdict = ClaimProof.check(write, target, declared.proofRules(), setting);
         Wording wording = declared.wording();
         boolean isPlain = declared.isTopLevel() && write instanceof Write.UpdateOrDelete;
-        boolean hasNoClaim =
-                isPlain && origin.context().nonJobReason(table.name()).isPresent();
+        boolean hasNoClaim = declared.isTopLevel()
+                && origin.context().nonJobReason(table.name()).isPresent()
+                && (isPlain || ClaimProof.enqueuesOrUpdates(write, target, declared.proofRules(), setting));
         // A migration runs once, so its own statements are no part of the protocol.
         boolean runsOnce = origin instanceof SqlOrigin.Migration && declared.isTopLevel();
         List<Move> moves =
@@ -129,7 +130,7 @@ final class ClaimRules {
         }
         if (hasNoClaim) {
             Diagnostic alone = ClaimMessages.ofNonJobWriter(table, nextEpoch(table, wording), wording);
-            return moves.stream().allMatch(move -> move.role() == Move.Role.OTHER || move.role() == Move.Role.OVERRULE)
+            return moves.stream().allMatch(Move::needsNoClaim)
                     ? WriteOutcome.of(checkContext(write, table, ClaimVerdict.Sound.UNCLAIMED, wording)
                             .or(() -> protocol.checkOverruling(moves, alone))
                             .or(() -> protocol.check(moves, Optional.of(advisor))))

@@ -100,7 +100,8 @@ public record ClaimStatements(Declarations declarations) {
         ClaimSetting setting = setting(text, context);
         return text.writes().stream()
                 .anyMatch(write -> write instanceof Write.ToTable toTable
-                        && !(write instanceof Write.Insert)
+                        && !(write instanceof Write.Insert insert
+                                && !(insert.onExisting() instanceof Write.OnExisting.Upsert))
                         && Target.tableOf(write)
                                 .flatMap(declarations::claim)
                                 .filter(table -> !(ClaimProof.check(toTable, table, ProofRules.CODE, setting)
@@ -191,6 +192,17 @@ public record ClaimStatements(Declarations declarations) {
                 && JobRowCheck.of(write, declarations) instanceof JobRowCheck.Checked checked
                 && ClaimProof.check(write, checked.table(), ProofRules.CODE, setting(text, context))
                         .equals(ClaimVerdict.Sound.UNCLAIMED);
+    }
+
+    /** Whether that is so only because of the row that the callers of its method have seen and pass. */
+    public boolean endsPassedClaim(ParsedSql text, WriteContext context) {
+        return endsSeenClaim(text, context)
+                && !endsSeenClaim(
+                        text,
+                        context.with(
+                                context.configuredTables(),
+                                (name, ordinal) ->
+                                        context.values().boundTo(name, ordinal).map(BoundValue::withoutPassed)));
     }
 
     /** Whether the only write of a text ends a claim. */

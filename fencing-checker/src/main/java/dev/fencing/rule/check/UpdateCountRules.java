@@ -39,6 +39,11 @@ public final class UpdateCountRules {
                 resolved, (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table, setting));
     }
 
+    /** See {@link ClaimStatements#endsPassedClaim}. */
+    public boolean endsPassedClaim(ParsedSql sql, WriteContext context) {
+        return new ClaimStatements(declarations).endsPassedClaim(sql, context);
+    }
+
     /** Returns the claim check that a statement is; see {@link StatementRole#of}. */
     public Optional<StatementRole.Check> claimCheck(ParsedSql sql, boolean isLocked) {
         return StatementRole.of(sql, declarations, isLocked).check();

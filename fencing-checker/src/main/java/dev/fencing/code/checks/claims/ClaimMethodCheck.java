@@ -58,7 +58,7 @@ public final class ClaimMethodCheck {
     }
 
     public void check(MethodState body, FileFindings findings) {
-        new TicketCheck(body, declared, steps).check();
+        new TicketCheck(body, declared, steps, findings).check();
         if (steps.hasTables()) {
             new DroppedAnswers(body, declared, steps, summaries, lastAcknowledgements()).check();
         }

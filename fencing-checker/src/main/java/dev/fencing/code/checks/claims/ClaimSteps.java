@@ -6,7 +6,6 @@ import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.locks.Locks;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.EpochTypes;
@@ -34,6 +33,7 @@ import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -265,6 +265,17 @@ final class ClaimSteps {
                 .forEach(keys -> found.locks().add(new Lock(call, bound.apply(keys))));
     }
 
+    /** Returns the tables in which a statement claims a job, also if it names them by their entities. */
+    List<TableName> claimedBy(SqlUse use, WriteContext context) {
+        return in(use, context, ClaimStatements::claimsIn)
+                .map(claim -> claim.keys().table().name())
+                .map(name -> use.language() == Operation.Language.ENTITIES
+                        ? queries.claimTable(name).orElse(name)
+                        : name)
+                .distinct()
+                .toList();
+    }
+
     /** One of the searches of {@link ClaimStatements}. */
     interface Search<T> {
         List<T> in(ClaimStatements statements, ParsedSql text, WriteContext context);
@@ -299,11 +310,7 @@ final class ClaimSteps {
                 .flatMap(bound -> parameters(body, callee).stream()
                         .filter(each -> each.span().equals(bound.at()))
                         .findFirst())
-                .map(each -> body.module()
-                        .methods()
-                        .signature(callee)
-                        .flatMap(method -> Locks.of(body.module()).boundIn(method, name, ordinal))
-                        .orElseGet(() -> BoundValue.named(each.name())));
+                .map(each -> BoundValue.named(each.name()));
     }
 
     /** Translates a grant that speaks of the callee's parameters to the arguments of a call. */

@@ -44,7 +44,7 @@ record ClaimedEpochs(
         arguments.forEach((passed, argument) -> {
             // An object with the old epoch may be a candidate, from which the method computes the new one.
             boolean candidate = proved && passed.source() instanceof Bindings.Source.Unknown;
-            if (isNew(argument) || (!candidate && report(argument))) {
+            if (isNew(argument) || (!candidate && report(argument)) || isReadBack(argument)) {
                 body.passed().removeIf(passed::equals);
             }
         });
@@ -169,6 +169,47 @@ record ClaimedEpochs(
                     body.file().written(epoch.span()) + " is a constant, and the claim may store another epoch.",
                     "Let the claim return the epoch, as with RETURNING. Return 0 or throw if it has claimed nothing.");
         }
+    }
+
+    /**
+     * Whether a value is the epoch that the claim itself or a later query returns. {@link ClaimResultCheck} decides
+     * whether that is the epoch of this claim.
+     */
+    private boolean isReadBack(Expression epoch) {
+        BoundValue value = at(claims.get(0), epoch);
+        return !value.incremented()
+                && values.column(epoch)
+                        .filter(column -> claims.stream()
+                                        .anyMatch(claim -> claim.call()
+                                                        .span()
+                                                        .equals(column.query().span())
+                                                && value.read()
+                                                        .filter(read -> EpochQuery.isReturnedBy(
+                                                                read.query(),
+                                                                read.column(),
+                                                                claim.keys().table()))
+                                                        .isPresent())
+                                || reads.stream()
+                                        .anyMatch(read -> read.call()
+                                                        .span()
+                                                        .equals(column.query().span())
+                                                && claims.stream()
+                                                        .allMatch(claim -> claim.call()
+                                                                        .span()
+                                                                        .end()
+                                                                < read.call()
+                                                                        .span()
+                                                                        .end())
+                                                && (read.query().kind() == EpochQuery.Kind.SESSION
+                                                        ? value.read()
+                                                                .filter(each ->
+                                                                        EpochQuery.isOnlySessionValue(each.query()))
+                                                                .isPresent()
+                                                        : read.query().kind() == EpochQuery.Kind.COLUMN
+                                                                && read.query()
+                                                                        .labels()
+                                                                        .contains(column.label()))))
+                        .isPresent();
     }
 
     private boolean isReadBefore(Expression epoch) {

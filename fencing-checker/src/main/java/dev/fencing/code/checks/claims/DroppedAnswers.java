@@ -17,7 +17,11 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -38,14 +42,18 @@ record DroppedAnswers(
             return;
         }
         for (Expression call : body.callsInOrder()) {
-            if (isOfLock(call) && last.hasDependentWork(body, call)) {
+            if (isOfLock(call)
+                    && dropsCountOfHelper(call, new HashSet<>()).isEmpty()
+                    && last.hasDependentWork(body, call)) {
                 body.report(
                         Rule.FencedResultIgnored,
                         call.span(),
                         "The result of '" + Trees.methodOf(call)
                                 + "' tells whether its claim check has found the job, but the worker goes on without testing it.",
                         "Return or throw if it has not.");
-            } else if (reaps(call) && isIgnored(call) && last.hasWorkInIteration(body, call)) {
+            } else if (((reaps(call) && isIgnored(call))
+                            || dropsCountOfHelper(call, new HashSet<>()).orElse(false))
+                    && last.hasWorkInIteration(body, call)) {
                 body.report(
                         Rule.FencedResultIgnored,
                         call.span(),
@@ -84,23 +92,57 @@ record DroppedAnswers(
                                 && test.operands().stream().anyMatch(each -> Trees.isLiteral(each, "null"))));
     }
 
+    /**
+     * Returns whether the count is lost on its way from a helper that ends the claim of a row which the call passes;
+     * nothing if the call leads to no such helper.
+     */
+    private Optional<Boolean> dropsCountOfHelper(Expression call, Set<MethodState> visited) {
+        List<Boolean> drops = new ArrayList<>();
+        for (MethodState helper : helpersGivenRow(call)) {
+            DroppedAnswers inside = new DroppedAnswers(helper, declared, steps, summaries, last);
+            if (visited.add(helper)) {
+                for (Expression inner : helper.callsInOrder()) {
+                    (inside.reaps(inner)
+                                    ? Optional.of(inside.isIgnored(inner))
+                                    : inside.dropsCountOfHelper(inner, visited))
+                            .ifPresent(drops::add);
+                }
+            }
+        }
+        return drops.isEmpty() ? Optional.empty() : Optional.of(drops.contains(true) || isIgnored(call));
+    }
+
+    private List<MethodState> helpersGivenRow(Expression call) {
+        return ClaimSteps.callee(body, call)
+                .filter(callee -> callee.parameters() > 0
+                        && body.module().methods().bodies(callee).stream()
+                                .anyMatch(Locks.of(body.module())::isPassedRow))
+                .map(summaries::bodies)
+                .orElse(List.of());
+    }
+
+    /** Whether a call runs a statement that ends a claim which its method, or each caller of that, has seen. */
     private boolean reaps(Expression call) {
-        ClaimSteps.Search<Boolean> search =
+        ClaimSteps.Search<Boolean> seen =
                 (statements, text, context) -> List.of(statements.endsSeenClaim(text, context));
+        ClaimSteps.Search<Boolean> passed =
+                (statements, text, context) -> List.of(statements.endsPassedClaim(text, context));
         return Stream.concat(
                         body.executedBy(call).stream()
                                 .filter(each -> each.outcome() == Operation.Outcome.COUNT)
                                 .flatMap(each -> steps.in(
-                                        each.use(), ClaimContext.of(body, each.use(), WriteContext.NONE), search)),
-                        body
-                                .site(call)
-                                .flatMap(CallSite::callee)
-                                .filter(callee -> !callee.answers()
-                                        && !body.types().syntax().isUsed(call))
-                                .stream()
+                                        each.use(), ClaimContext.of(body, each.use(), WriteContext.NONE), seen)),
+                        ClaimSteps.callee(body, call).stream()
                                 .flatMap(callee -> declared.uses(callee).stream()
-                                        .flatMap(
-                                                use -> steps.in(use, ClaimSteps.contextOf(body, callee, use), search))))
+                                        .flatMap(use -> steps.in(
+                                                use,
+                                                ClaimSteps.contextOf(body, callee, use),
+                                                callee.answers()
+                                                                || body.types()
+                                                                        .syntax()
+                                                                        .isUsed(call)
+                                                        ? passed
+                                                        : seen))))
                 .anyMatch(reaps -> reaps);
     }
 

@@ -17,6 +17,7 @@ import dev.fencing.code.resolve.View;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimContext;
+import dev.fencing.code.summary.PassedConstants;
 import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -65,9 +66,47 @@ public final class PresentedEpochs {
     /** Returns the arguments that a member has passed as an epoch, or in an object whose epoch the callee presents. */
     List<MethodState.Passed> passedIn(MethodState body) {
         return Stream.concat(
-                        body.passed().stream(), body.handed().stream().flatMap(each -> passed(each, body).stream()))
+                        body.passed().stream().filter(each -> !goesToReaper(each, body)),
+                        body.handed().stream().flatMap(each -> passed(each, body).stream()))
                 .flatMap(each -> wherePresented(each, body))
                 .toList();
+    }
+
+    /** Whether an epoch goes to a marked parameter of a method that only ends the claim which its callers have seen. */
+    private boolean goesToReaper(MethodState.Passed passed, MethodState body) {
+        return passed.source() instanceof Source.Other
+                && body.types().syntax().calls().stream()
+                        .filter(call -> call.name().equals(passed.to()))
+                        .anyMatch(call -> IntStream.range(0, call.arguments().size())
+                                .filter(i -> call.arguments().get(i).span().equals(passed.at()))
+                                .anyMatch(i -> body.callees()
+                                        .of(call)
+                                        .filter(callee -> isReaper(callee, i) && !presents(callee, i))
+                                        .isPresent()));
+    }
+
+    private boolean isReaper(Callee callee, int position) {
+        List<Member> bodies = Lambdas.of(module).allBodies(callee);
+        return bodies.isEmpty()
+                ? declared.uses(callee).stream().anyMatch(use -> reaps(use, contextOf(callee, use)))
+                : bodies.stream()
+                        .map(each -> new EpochResults(module)
+                                .evaluate(each, Set.of(position))
+                                .body())
+                        .allMatch(body -> body.uses().stream()
+                                .anyMatch(use -> reaps(use, ClaimContext.of(body, use, WriteContext.NONE))));
+    }
+
+    private boolean reaps(SqlUse use, WriteContext context) {
+        List<ParsedSql> texts = declared.texts(use).toList();
+        return !texts.isEmpty() && texts.stream().allMatch(text -> sql.endsPassedClaim(text, context));
+    }
+
+    private WriteContext contextOf(Callee callee, SqlUse use) {
+        return module.methods()
+                .signature(callee)
+                .map(method -> PassedConstants.of(module).contextOf(method, use))
+                .orElse(WriteContext.NONE);
     }
 
     /** Moves a finding at a compiled constructor to the calls that present its object, where the plugin reports it. */
@@ -218,7 +257,8 @@ public final class PresentedEpochs {
                                 ? boundAsEpoch(use, ClaimContext.of(body, use, WriteContext.NONE))
                                 : bound(use))
                         .filter(each -> EpochResults.isGiven(each.source())
-                                && isFence(use, ClaimContext.of(body, use, WriteContext.NONE))))
+                                && isFence(use, ClaimContext.of(body, use, WriteContext.NONE))
+                                && !reaps(use, ClaimContext.of(body, use, WriteContext.NONE))))
                 .map(SqlUse.Bound::at);
         return Stream.concat(Stream.concat(passed, handed), bound);
     }
@@ -231,7 +271,8 @@ public final class PresentedEpochs {
         Predicate<SqlUse.Bound> isParameter = each -> parameter.equals(Optional.of(each.at()));
         return lockedBy(use).anyMatch(isParameter)
                 || (bound(use).filter(isParameter).anyMatch(each -> each.source() instanceof Source.Claim)
-                        && isFence(use, WriteContext.NONE));
+                        && isFence(use, WriteContext.NONE)
+                        && !reaps(use, contextOf(key.callee(), use)));
     }
 
     /** The insert of a new job is no fence, and neither is a finder, unless it locks the row of a claim. */

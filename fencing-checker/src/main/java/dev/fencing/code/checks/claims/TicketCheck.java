@@ -1,11 +1,14 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.tree.Parameter;
@@ -19,6 +22,7 @@ import dev.fencing.rule.check.ClaimStatements;
 import dev.fencing.rule.context.Origins;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.BoundValue;
+import dev.fencing.table.TableName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +30,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks that each claim of a table with a ticket stores a new random value. */
-record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps) {
+record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, FileFindings findings) {
 
     void check() {
         ProgramIndex module = body.module();
@@ -39,21 +43,35 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps) {
                 : declared.uses(module.methods().callee(member));
         for (SqlUse use : uses) {
             tickets(use)
-                    .forEach(
-                            ticket -> whyRepeated(member, ticket)
-                                    .ifPresent(
-                                            why -> body.report(
-                                                    Rule.UnfencedClaim,
-                                                    ticket.map(SqlUse.Bound::at)
-                                                            .filter(at -> member.method()
-                                                                            .span()
-                                                                            .contains(at)
-                                                                    || valueAt(body, at)
-                                                                            .isPresent())
-                                                            .orElse(use.at()),
-                                                    "This claim may store a ticket that an earlier claim had, so its stale holder would pass: "
-                                                            + why + ".",
-                                                    "Call UUID.randomUUID() for each claim, and bind the result, or pass it as a parameter of its own.")));
+                    .forEach(ticket -> whyRepeated(member, ticket).ifPresent(why -> {
+                        Span at = ticket.map(SqlUse.Bound::at)
+                                .filter(each -> member.method().span().contains(each)
+                                        || valueAt(body, each).isPresent())
+                                .orElse(use.at());
+                        report(
+                                use,
+                                new Problem(
+                                        Rule.UnfencedClaim,
+                                        at,
+                                        "This claim may store a ticket that an earlier claim had, so its stale holder would pass: "
+                                                + why + ".",
+                                        "Call UUID.randomUUID() for each claim, and bind the result, or pass it as a parameter of its own."));
+                    }));
+        }
+    }
+
+    /** The finding names its table only to an allowance, because the table is part of a baseline's fingerprint. */
+    private void report(SqlUse use, Problem problem) {
+        List<TableName> tables = steps.claimedBy(use, ClaimContext.of(body, use, WriteContext.NONE));
+        List<Allowance> allowances = body.place().allowances();
+        if (tables.isEmpty()
+                || !tables.stream().allMatch(table -> allowances.stream().anyMatch(each -> each.covers(table)))) {
+            body.problems().add(problem);
+            return;
+        }
+        for (TableName table : tables) {
+            findings.add(allowances, problem.in(body.file()).withTable(table.toString()))
+                    .ifPresent(allowance -> findings.allowSites(table, use.at(), allowance));
         }
     }
 

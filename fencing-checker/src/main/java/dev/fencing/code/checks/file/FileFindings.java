@@ -63,6 +63,15 @@ public final class FileFindings {
                 (one, other) -> one.status() == WriteSite.Status.VIOLATING ? one : other);
     }
 
+    /** Lists the writes of a statement as allowed, which its SQL alone has shown to be fenced. */
+    public void allowSites(TableName table, Span statement, Allowance allowance) {
+        sites.replaceAll((key, site) -> site.status() == WriteSite.Status.FENCED
+                        && Names.table(site.table()).matches(table)
+                        && statement.contains(new Span(site.start(), site.start()))
+                ? site.allowed(allowance.reason())
+                : site);
+    }
+
     /** Adds a write, unless it is listed as a violation or with an allowance. */
     public void addUnlessListed(WriteSite site) {
         sites.putIfAbsent(site.table() + "@" + site.start(), site);

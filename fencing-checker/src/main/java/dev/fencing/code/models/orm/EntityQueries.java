@@ -203,6 +203,12 @@ public final class EntityQueries {
         return Optional.ofNullable(forDeletes.tables().get(entity));
     }
 
+    /** Returns the claim table to which the entity of this name is mapped. */
+    public Optional<TableName> claimTable(TableName entity) {
+        return Optional.ofNullable(forDeletes.claims().get(entity))
+                .map(each -> each.table().name());
+    }
+
     /** Returns the fenced tables that a statement on the entity of this name writes. */
     public Stream<FencedTable> written(TableName entity, ParsedSql query) {
         Stream<EntityTables> further =
