@@ -20,6 +20,7 @@ import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
+import dev.fencing.code.checks.sql.EpochOrigins;
 import dev.fencing.code.commit.CheckedWrites;
 import dev.fencing.code.commit.OtherModules;
 import dev.fencing.code.commit.TransactionModel;
@@ -336,11 +337,12 @@ public final class JavaChecker {
                     .forEach(each -> local.findings()
                             .add(member, each.rule(), each.at().span(), each.table(), each.message(), each.fix()));
         }
+        EpochOrigins origins = new EpochOrigins(module, file);
         CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
         return Results.map(
                 CodeSummaries.of(orm.graph())
                         .addTo(suppressions ? Suppressions.in(file).apply(result) : result, file),
-                each -> withJobs(withLimit(each, file), file));
+                each -> withJobs(withLimit(origins.addTo(each), file), file));
     }
 
     /** The rules for claim tables learn only that a proof has failed, and not why. */

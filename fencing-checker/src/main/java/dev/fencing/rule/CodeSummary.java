@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param operation what a write does with a whole entity, such as {@code save}; empty for any other code
  * @param jobs the paths from the jobs that run the code, for a finding that is the same whoever runs it
  * @param calledJobs the files of the jobs that it calls, whose modules a finding about that call concerns too
+ * @param epochOrigin a text that the findings about one epoch share within their file; empty for other findings
  */
 public record CodeSummary(
         String member,
@@ -22,7 +23,19 @@ public record CodeSummary(
         boolean opaque,
         String operation,
         Optional<List<CallPaths.Entry>> jobs,
-        List<String> calledJobs) {
+        List<String> calledJobs,
+        String epochOrigin) {
+
+    public CodeSummary(
+            String member,
+            String hash,
+            String sql,
+            boolean opaque,
+            String operation,
+            Optional<List<CallPaths.Entry>> jobs,
+            List<String> calledJobs) {
+        this(member, hash, sql, opaque, operation, jobs, calledJobs, "");
+    }
 
     public CodeSummary(String member, String hash, String sql, boolean opaque) {
         this(member, hash, sql, opaque, "", Optional.empty(), List.of());
@@ -34,14 +47,18 @@ public record CodeSummary(
     }
 
     public CodeSummary as(String entityOperation) {
-        return new CodeSummary(member, hash, sql, opaque, entityOperation, jobs, calledJobs);
+        return new CodeSummary(member, hash, sql, opaque, entityOperation, jobs, calledJobs, epochOrigin);
     }
 
     public CodeSummary runBy(List<CallPaths.Entry> paths) {
-        return new CodeSummary(member, hash, sql, opaque, operation, Optional.of(paths), calledJobs);
+        return new CodeSummary(member, hash, sql, opaque, operation, Optional.of(paths), calledJobs, epochOrigin);
     }
 
     public CodeSummary calling(List<String> jobFiles) {
-        return new CodeSummary(member, hash, sql, opaque, operation, jobs, jobFiles);
+        return new CodeSummary(member, hash, sql, opaque, operation, jobs, jobFiles, epochOrigin);
+    }
+
+    public CodeSummary ofEpoch(String origin) {
+        return new CodeSummary(member, hash, sql, opaque, operation, jobs, calledJobs, origin);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A finding as report files show it. It holds no reference to the text of its file. */
 record FindingRow(
@@ -45,6 +46,9 @@ record FindingRow(
     /** A fix can quote a whole statement, and a statement can be a whole dump. */
     private static final int MAX_TEXT = 2_000;
 
+    /** Generated code can repeat a use thousands of times. */
+    private static final int MAX_RELATED = 100;
+
     /** See {@link CallChain#of} for {@code paths} and {@code lines}. */
     static FindingRow of(
             ReportedFinding reported, UnaryOperator<String> paths, Map<String, Lines> lines, boolean baselined) {
@@ -70,9 +74,22 @@ record FindingRow(
                         .map(each -> List.of(CallChain.of(each, paths)))
                         .or(() -> finding.paths().map(each -> CallChain.of(each, paths, lines)))
                         .orElse(List.of()),
-                finding.related().stream()
-                        .map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line()))
-                        .toList());
+                related(reported, paths));
+    }
+
+    private static List<CallChain.Call> related(ReportedFinding reported, UnaryOperator<String> paths) {
+        Finding finding = reported.finding();
+        return Stream.concat(
+                        finding.related().stream()
+                                .map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line())),
+                        reported.repeats().stream()
+                                .map(each -> new CallChain.Call(
+                                        RepeatedFindings.label(finding),
+                                        paths.apply(finding.path()),
+                                        each.place().line())))
+                .distinct()
+                .limit(MAX_RELATED)
+                .toList();
     }
 
     /**
@@ -115,6 +132,10 @@ record FindingRow(
 
     boolean hasChains() {
         return chains.stream().anyMatch(chain -> chain.calls().size() > 1);
+    }
+
+    boolean hasRelated() {
+        return !related.isEmpty();
     }
 
     String chainsTitle() {

@@ -5,9 +5,15 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import java.util.Comparator;
+import java.util.List;
 
-/** A finding with its configured severity, its file's lines and its fingerprint. */
-public record ReportedFinding(Finding finding, Severity severity, Lines lines, Fingerprint fingerprint) {
+/**
+ * A finding with its configured severity, its file's lines and its fingerprint.
+ *
+ * @param repeats the other findings of its file that it stands for; {@link #equals} ignores them
+ */
+public record ReportedFinding(
+        Finding finding, Severity severity, Lines lines, Fingerprint fingerprint, List<ReportedFinding> repeats) {
 
     static final Comparator<ReportedFinding> ORDER = Comparator.comparing(
                     (ReportedFinding f) -> f.finding().path())
@@ -15,6 +21,15 @@ public record ReportedFinding(Finding finding, Severity severity, Lines lines, F
             .thenComparing(ReportedFinding::rule)
             .thenComparing(f -> f.finding().table().orElse(""))
             .thenComparing(f -> f.finding().message());
+
+    public ReportedFinding {
+        repeats = List.copyOf(repeats);
+    }
+
+    /** Creates a finding that stands for no other. */
+    public ReportedFinding(Finding finding, Severity severity, Lines lines, Fingerprint fingerprint) {
+        this(finding, severity, lines, fingerprint, List.of());
+    }
 
     public Rule rule() {
         return finding.rule();

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Writes SARIF 2.1.0 as one run, within the limits of GitHub code scanning. Columns count UTF-16 units. */
 public final class SarifReport {
@@ -147,10 +148,12 @@ public final class SarifReport {
                                 : reported.chains().stream()
                                         .map(chain -> flow(chain, options.pathPrefix()))
                                         .toList())
-                .withRelatedLocations(reported.related().stream()
-                        .findFirst()
-                        .map(each -> Set.of(location(each, options.pathPrefix())))
-                        .orElse(null))
+                .withRelatedLocations(
+                        reported.hasRelated()
+                                ? reported.related().stream()
+                                        .map(each -> location(each, options.pathPrefix()))
+                                        .collect(Collectors.toCollection(LinkedHashSet::new))
+                                : null)
                 .withSuppressions(reported.baselined() ? Set.of(suppression()) : null)
                 .withPartialFingerprints(new PartialFingerprints()
                         .withAdditionalProperty(LEGACY_FINGERPRINT, reported.legacyFingerprint() + ":" + legacyNumber)

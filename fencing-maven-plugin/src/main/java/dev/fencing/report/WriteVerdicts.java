@@ -43,7 +43,8 @@ final class WriteVerdicts {
                 .filter(site -> site.status() == WriteSite.Status.VIOLATING)
                 .forEach(site -> atWrites.put(new Position(site.path(), site.start()), new HashMap<>(2)));
         report.baselined().forEach(each -> add(each.finding(), WriteStatus.BASELINED));
-        report.findings()
+        report.findings().stream()
+                .flatMap(each -> Stream.concat(Stream.of(each), each.repeats().stream()))
                 .forEach(each -> add(
                         each.finding(),
                         UNPROVED.contains(each.rule()) ? WriteStatus.UNVERIFIED : WriteStatus.VIOLATING));

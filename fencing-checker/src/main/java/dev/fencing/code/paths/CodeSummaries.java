@@ -3,6 +3,7 @@ package dev.fencing.code.paths;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
@@ -88,10 +89,20 @@ public final class CodeSummaries {
     /** Adds the summary of the code at a finding. */
     public Finding summarised(Finding finding, SourceFile file) {
         Span at = new Span(finding.start(), finding.end());
+        String origin = finding.code().map(CodeSummary::epochOrigin).orElse("");
         return member(file, at.start())
-                .map(member ->
-                        finding.in(of(member, at, finding.statement().stream().toList(), List.of(), false)))
+                .map(member -> of(member, at, finding.statement().stream().toList(), List.of(), false))
+                .map(summary -> finding.in(summary.ofEpoch(origin)))
                 .orElse(finding);
+    }
+
+    /** Returns the expression that has exactly this range. */
+    public Optional<Mention> expression(SourceFile file, Span at) {
+        return member(file, at.start())
+                .flatMap(member -> expressions(member).getOrDefault(at.start(), List.of()).stream()
+                        .filter(each -> each.span().equals(at))
+                        .reduce((outer, inner) -> inner)
+                        .map(each -> new Mention(member, each)));
     }
 
     private CodeSummary of(

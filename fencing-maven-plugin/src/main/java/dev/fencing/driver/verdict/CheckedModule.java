@@ -6,7 +6,7 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.read.InputState;
 import dev.fencing.driver.read.KotlinFiles;
-import dev.fencing.report.RepeatedChanges;
+import dev.fencing.report.RepeatedFindings;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
@@ -74,7 +74,7 @@ public record CheckedModule(
                         || each.finding().indirection().isPresent())
                 .forEach(each -> changed.put(each.fingerprint().finding(), each));
         return new Report(
-                RepeatedChanges.joined(report.shown().stream()
+                RepeatedFindings.joined(report.shown().stream()
                         .filter(each -> !suppressed.contains(each.finding()))
                         .map(each -> changed.getOrDefault(each.finding(), each))
                         .toList()),

@@ -16,6 +16,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Bindings.Source;
@@ -30,6 +31,7 @@ import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.rule.result.Results;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
@@ -41,7 +43,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,12 +84,12 @@ public record SqlCheck(
      */
     CheckResult of(MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
         List<SqlUse.Bound> others = new ArrayList<>();
-        Set<Integer> unknown = new HashSet<>();
+        List<Optional<Span>> unknown = new ArrayList<>();
         ParsedSql atUse = module.sql().parse(text.atUse());
         Bindings bindings = (name, ordinal) -> {
             Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(atUse));
             if (bound.isEmpty() || bound.get().source() instanceof Source.Unknown) {
-                unknown.add(ordinal);
+                unknown.add(bound.map(SqlUse.Bound::at));
             }
             bound.filter(each -> each.source() instanceof Bindings.Source.Other).ifPresent(others::add);
             return bound.map(new BoundTickets(
@@ -107,6 +108,7 @@ public record SqlCheck(
                             .computeIfAbsent(each.rule(), rule -> new ArrayDeque<>())
                             .add(each));
         }
+        EpochOrigins origins = new EpochOrigins(module, body.file());
         List<Finding> all = new ArrayList<>();
         for (Finding finding : found.findings()) {
             // Findings are sorted by position, so the two checks may list them in different orders. Pair them by rule.
@@ -154,14 +156,19 @@ public record SqlCheck(
                 // An edit for one value of the string may miss or break the others.
                 placed = placed.withoutEdits();
             }
-            all.add(saves.explain(placed, use));
+            placed = saves.explain(placed, use);
+            all.add(ofBinding ? origins.addTo(placed, others.get(0).at()) : placed);
         }
         if (UnprovedWrites.looksFenced(found)) {
             if (use.is(SqlUse.Trait.INCOMPLETE)) {
                 return UnprovedWrites.unknownSql(found);
             }
             if (!unknown.isEmpty() && use.needsBindings() && EpochCheck.reportsUnknown(body)) {
-                return UnprovedWrites.unknownEpoch(found, bindingFix(body, use));
+                return Results.map(
+                        UnprovedWrites.unknownEpoch(found, bindingFix(body, use)),
+                        each -> unknown.get(0)
+                                .map(at -> origins.addTo(each, at))
+                                .orElse(each));
             }
         }
         boolean elsewhere = all.isEmpty() && (use.is(SqlUse.Trait.MESSAGE) || use.is(SqlUse.Trait.CHECKED_ELSEWHERE));
