@@ -18,6 +18,7 @@ public final class HelpPage {
 
     /** The pages that are not about a rule. */
     public static final List<String> GUIDES = List.of(
+            "claim-table-reference",
             "claim-tables",
             "command-line",
             "concepts",
@@ -50,7 +51,7 @@ public final class HelpPage {
             Map.entry("annotations", "concepts"),
             Map.entry("batches", "scheduled-jobs"),
             Map.entry("chaos", "soundness"),
-            Map.entry("claims", "claim-tables"),
+            Map.entry("claims", "claim-table-reference"),
             Map.entry("cli", "command-line"),
             Map.entry("compatibility", "upgrading"),
             Map.entry("exceptions", "spring"),
@@ -107,7 +108,7 @@ public final class HelpPage {
     /**
      * Returns a page.
      *
-     * @param name a rule id, a guide's name, or a link from another page: {@code ../claim-tables.md#in-java}
+     * @param name a rule id, a guide's name, or a link from another page: {@code ../claim-table-reference.md#in-java}
      */
     public static Optional<String> named(String name) {
         String plain = name.strip().replaceFirst("\\.md(#.*)?$", "").replaceFirst("^.*/", "");
