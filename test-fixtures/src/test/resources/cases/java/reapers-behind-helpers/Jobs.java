@@ -13,6 +13,23 @@ record Job(long id, @FencingEpoch long epoch) {}
 
 record Seen(long id, long leaseEpoch) {}
 
+class Row {
+    private long id;
+    private long leaseEpoch;
+
+    long getId() {
+        return id;
+    }
+
+    long getLeaseEpoch() {
+        return leaseEpoch;
+    }
+
+    void setLeaseEpoch(long leaseEpoch) {
+        this.leaseEpoch = leaseEpoch;
+    }
+}
+
 class Jobs {
     static final String FREE = "UPDATE jobs SET status = 'pending' WHERE id = ? AND lease_epoch = ? AND status = 'claimed'";
 
@@ -88,6 +105,19 @@ interface JobMapper {
 
     @Select("SELECT id, lease_epoch FROM jobs WHERE status = 'claimed' AND lease_expires_at < now()")
     List<Seen> expired();
+
+    @Select("SELECT id, lease_epoch FROM jobs WHERE status = 'claimed' AND lease_expires_at < now()")
+    List<Row> expiredRows();
+
+    @Select("SELECT lease_epoch FROM jobs WHERE id = #{id}")
+    long epochOf(long id);
+
+    @Update("UPDATE jobs SET status = 'pending' WHERE id = #{row.id} AND lease_epoch = #{row.leaseEpoch} AND status = 'claimed'")
+    int freeBean(@Param("row") Row row);
+
+    // expect: EpochNotFromClaim
+    @Update("UPDATE jobs SET status = 'pending' WHERE id = #{id} AND lease_epoch = #{epoch} AND status = 'claimed'")
+    int freeChanged(@Param("id") long id, @Param("epoch") long epoch);
 
     @Update("UPDATE jobs SET status = 'pending' WHERE id = #{id} AND lease_epoch = #{epoch} AND status = 'claimed'")
     int free(@Param("id") long id, @Param("epoch") long epoch);

@@ -62,6 +62,22 @@ class Reaper {
         }
     }
 
+    // expect: none
+    @Scheduled(fixedDelay = 1000)
+    public void reapBeans() {
+        for (Row row : mapper.expiredRows()) {
+            mapper.freeBean(row);
+        }
+    }
+
+    @Scheduled(fixedDelay = 1000)
+    public void reapChangedBeans() {
+        for (Row row : mapper.expiredRows()) {
+            row.setLeaseEpoch(mapper.epochOf(row.getId()));
+            mapper.freeChanged(row.getId(), row.getLeaseEpoch());
+        }
+    }
+
     private void free(Seen seen) {
         jdbc.update(Jobs.FREE, seen.id(), seen.leaseEpoch());
     }

@@ -1,6 +1,7 @@
 package example;
 
 import dev.fencing.annotations.ClaimStatement;
+import java.util.List;
 import org.apache.ibatis.annotations.Delete;
 import org.apache.ibatis.annotations.Mapper;
 import org.apache.ibatis.annotations.Param;
@@ -14,6 +15,13 @@ interface Mails {
 
     @Delete("DELETE FROM mails WHERE status = #{status}")
     int purge(Status status);
+
+    @Delete("<script>DELETE FROM mails WHERE status IN <foreach collection='ended' item='each' open='(' separator=',' close=')'>#{each}</foreach></script>")
+    int purgeAll(@Param("ended") List<Status> ended);
+
+    // expect: UnfencedAcknowledgement
+    @Delete("<script>DELETE FROM mails WHERE status IN <foreach collection='held' item='each' open='(' separator=',' close=')'>#{each}</foreach></script>")
+    int purgeSecond(@Param("ended") List<Status> ended, @Param("held") List<Status> held);
 
     // The constants prove the claim, and its ticket is still judged.
     // expect: UnfencedClaim
@@ -36,6 +44,8 @@ class Mailer {
     public boolean tidy() {
         mails.reap(Status.RUNNING, Status.PENDING);
         mails.purge(Status.DONE);
+        mails.purgeAll(List.of(Status.DONE, Status.FAILED));
+        mails.purgeSecond(List.of(Status.DONE), List.of(Status.RUNNING));
         mails.purgeByProperty(Status.DONE);
         mails.free(Status.RUNNING, Status.PENDING);
         return mails.take(1, Status.RUNNING, "mailer") == 1;

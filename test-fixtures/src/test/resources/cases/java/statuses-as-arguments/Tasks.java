@@ -1,14 +1,23 @@
 package example;
 
+import jakarta.persistence.EntityManager;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 class Tasks {
     JdbcTemplate jdbc;
     JdbcClient client;
+    NamedParameterJdbcTemplate named;
+    EntityManager entities;
 
     public int move(Status from, Status to) {
         return jdbc.update("UPDATE tasks SET status = ? WHERE status = ?", to.name(), from.name());
@@ -23,6 +32,30 @@ class Tasks {
 
     public int purge(List<String> statuses) {
         return client.sql("DELETE FROM tasks WHERE status IN (:statuses)").param("statuses", statuses).update();
+    }
+
+    public int purge(Connection connection, Status status) throws SQLException {
+        try (PreparedStatement delete = connection.prepareStatement("DELETE FROM tasks WHERE status = ?")) {
+            delete.setString(1, status.name());
+            return delete.executeUpdate();
+        }
+    }
+
+    public int purgeByName(Status status) {
+        return named.update("DELETE FROM tasks WHERE status = :status", Map.of("status", status.name()));
+    }
+
+    public int purgeBySource(Status status) {
+        return named.update("DELETE FROM tasks WHERE status = :status", new MapSqlParameterSource().addValue("status", status.name()));
+    }
+
+    public int purgeEntities(Status status) {
+        return entities.createQuery("DELETE FROM Task t WHERE t.status = :status").setParameter("status", status).executeUpdate();
+    }
+
+    // expect: UnfencedAcknowledgement
+    public int purgeNatively(Status status) {
+        return entities.createNativeQuery("DELETE FROM tasks WHERE status = :status").setParameter("status", status).executeUpdate();
     }
 
     public void withdraw(long id) {
@@ -79,7 +112,11 @@ class Upkeep {
 
     Tasks tasks;
 
-    public void tidy() {
+    public void tidy(Connection connection) throws SQLException {
+        tasks.purge(connection, Status.DONE);
+        tasks.purgeByName(Status.DONE);
+        tasks.purgeBySource(Status.DONE);
+        tasks.purgeEntities(Status.DONE);
         retry(Status.FAILED);
         retry(Status.CANCELLED);
         tasks.reap(HELD, "PENDING");
@@ -91,6 +128,7 @@ class Upkeep {
     }
 
     public Consumer<Status> tidyWrongly(Status requested) {
+        tasks.purgeNatively(Status.PENDING);
         tasks.purgeRunning(Status.DONE);
         tasks.purgeRunning(Status.RUNNING);
         tasks.purgeRequested(Status.DONE);

@@ -63,7 +63,8 @@ public final class LockedValues {
                 (call, component) -> locks.returnedBy(member, call, component),
                 (variable, component) -> Optional.of(member.positionOf(variable))
                         .filter(position -> position >= 0)
-                        .flatMap(position -> locks.readByCallers(member, position, component)),
+                        .flatMap(position -> locks.readByCallers(member, position, component))
+                        .filter(column -> !variables.mayAssign(column.column())),
                 evaluated::type);
     }
 
@@ -159,7 +160,7 @@ public final class LockedValues {
         return (argument.equals(call.span())
                         ? columns.ofInput(argument, component)
                         : argumentAt(argument).flatMap(value -> columns.of(value, component)))
-                .filter(column -> column.increment() == 0)
+                .filter(column -> column.increment() == 0 && !variables.mayAssign(column.label()))
                 .flatMap(this::selected);
     }
 

@@ -92,6 +92,19 @@ final class MethodVariables {
         return changes(variable).isEmpty();
     }
 
+    /** Whether the method changes the property of any object that a mapper would fill from this column. */
+    boolean mayAssign(String column) {
+        return Stream.concat(
+                        calls().filter(call -> call.name().startsWith("set")
+                                        && call.arguments().size() == 1)
+                                .map(call -> call.name().substring(3)),
+                        scopes.nodes(Expression.Assignment.class)
+                                .map(Expression.Assignment::target)
+                                .filter(Expression.Select.class::isInstance)
+                                .map(Trees::nameOf))
+                .anyMatch(column.replace("_", "")::equalsIgnoreCase);
+    }
+
     /** Returns the only value that is added to a list which starts empty. */
     Optional<Expression> onlyElement(LocalVariable list) {
         List<Expression> changed = changes(list);

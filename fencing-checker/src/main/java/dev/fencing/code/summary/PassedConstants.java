@@ -80,16 +80,18 @@ public final class PassedConstants {
     private Optional<BoundValue> constantsIn(Member method, SqlUse use, String name, int ordinal) {
         List<Parameter> parameters = method.method().parameters();
         Matcher whole = WHOLE_PARAMETER.matcher(name);
-        if (!whole.matches()
-                || !(use.bound(whole.group(1), ordinal, new Placeholders(parameters.size()))
-                                .map(SqlUse.Bound::source)
-                                .orElse(null)
-                        instanceof Bindings.Source.Other source)) {
+        if (!whole.matches()) {
             return Optional.empty();
         }
-        int position = parameters.stream().map(Parameter::name).toList().indexOf(source.what());
-        List<Constant> constants =
-                position < 0 ? List.of() : search(parameters.get(position), () -> arguments(method, position, ""));
+        int position = use.bound(whole.group(1), ordinal, new Placeholders(parameters.size()))
+                .map(bound -> bound.source() instanceof Bindings.Source.Other other
+                        ? parameters.stream().map(Parameter::name).toList().indexOf(other.what())
+                        : -1)
+                .orElseGet(() -> onlyList(method));
+        if (position < 0) {
+            return Optional.empty();
+        }
+        List<Constant> constants = search(parameters.get(position), () -> arguments(method, position, ""));
         if (whole.group(2) != null) {
             constants = constants.stream().allMatch(PassedConstants::isEnum)
                     ? constants.stream()
@@ -102,7 +104,34 @@ public final class PassedConstants {
                         || each.value("nativeQuery")
                                 .filter(value -> !Trees.isLiteral(value, "false"))
                                 .isPresent());
-        return with(BoundValue.named(source.what() + (whole.group(2) == null ? "" : ".name()")), constants, isNative);
+        return with(
+                BoundValue.named(parameters.get(position).name() + (whole.group(2) == null ? "" : ".name()")),
+                constants,
+                isNative);
+    }
+
+    /**
+     * Returns the position of the only parameter that has elements, or -1. A name that no parameter has is the item of
+     * a mapper's loop over that one.
+     */
+    private int onlyList(Member method) {
+        List<Parameter> parameters = method.method().parameters();
+        List<Parameter> others = parameters.stream()
+                .filter(each -> {
+                    String type = module.qualified(each.type(), method.in());
+                    return each.many()
+                            || !(Containers.isValue(type)
+                                    || module.signature(type)
+                                            .filter(ProgramIndex.Known::isEnum)
+                                            .isPresent());
+                })
+                .toList();
+        return others.size() == 1
+                        && (others.get(0).many()
+                                || Containers.isContainer(
+                                        module.qualified(others.get(0).type(), method.in())))
+                ? parameters.indexOf(others.get(0))
+                : -1;
     }
 
     /** Adds the constants to the description of a value that a method binds itself. */
