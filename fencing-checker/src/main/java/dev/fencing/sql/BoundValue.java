@@ -65,6 +65,14 @@ public record BoundValue(
             this(query, column, token -> Optional.empty());
         }
 
+        /** For internal use: returns the constant that is bound to each parameter of the query, where that is known. */
+        public List<Optional<Constant>> constants() {
+            return query.list().stream()
+                    .filter(token -> token.kind() == TokenKind.PARAMETER)
+                    .map(token -> bound.apply(token).flatMap(BoundValue::constant))
+                    .toList();
+        }
+
         public String queryText() {
             return query.asWritten();
         }

@@ -101,6 +101,11 @@ class Tasks {
         return rows > 0 ? rows : purgeInRounds(Status.RUNNING);
     }
 
+    // expect: UnfencedAcknowledgement
+    public int purgeInLoop(Status status) {
+        return jdbc.update("DELETE FROM tasks WHERE status = ?", status.name());
+    }
+
     // expect: UnfencedClaim
     public int start(long id, Status from, Status to) {
         return jdbc.update("UPDATE tasks SET status = ? WHERE id = ? AND status = ?", to.name(), id, from.name());
@@ -117,8 +122,9 @@ class Upkeep {
         tasks.purgeByName(Status.DONE);
         tasks.purgeBySource(Status.DONE);
         tasks.purgeEntities(Status.DONE);
-        retry(Status.FAILED);
-        retry(Status.CANCELLED);
+        for (Status status : List.of(Status.FAILED, Status.CANCELLED)) {
+            retry(status);
+        }
         tasks.reap(HELD, "PENDING");
         tasks.purge(List.of("DONE", Status.FAILED.name()));
     }
@@ -135,6 +141,12 @@ class Upkeep {
         tasks.purgeRequested(requested);
         tasks.purgeReferenced(Status.DONE);
         tasks.purgeReassigned(Status.DONE, true);
+        for (Status status : Status.values()) {
+            if (status == Status.PENDING) {
+                status = Status.DONE;
+            }
+            tasks.purgeInLoop(status);
+        }
         tasks.purgeOnEvent(Status.DONE);
         tasks.purgeInRounds(Status.DONE);
         tasks.start(1, Status.PENDING, Status.RUNNING);

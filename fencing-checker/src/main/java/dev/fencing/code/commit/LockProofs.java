@@ -13,7 +13,6 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.table.RowLock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -169,18 +168,11 @@ public final class LockProofs implements Locks {
         boolean agree = all.stream()
                         .map(value -> value.selected()
                                 .map(column -> List.of(
-                                        column.queryText(), constantsOf(column), column.column(), value.increment())))
+                                        column.queryText(), column.constants(), column.column(), value.increment())))
                         .distinct()
                         .count()
                 == 1;
         return agree ? Optional.of(all.get(0)) : Optional.empty();
-    }
-
-    private static List<Optional<BoundValue.Constant>> constantsOf(BoundValue.Selected column) {
-        return column.query().list().stream()
-                .filter(token -> token.kind() == TokenKind.PARAMETER)
-                .map(token -> column.bound().apply(token).flatMap(BoundValue::constant))
-                .toList();
     }
 
     /** The argument of a method reference has the span of its call. */

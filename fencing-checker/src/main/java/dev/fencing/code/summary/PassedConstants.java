@@ -14,6 +14,7 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Usages;
@@ -207,7 +208,8 @@ public final class PassedConstants {
         if (position >= 0) {
             return syntax.isReassigned(value) ? List.of() : arguments(member, position, conversion);
         }
-        List<Expression> own = syntax.sources().of(value);
+        List<Expression> own = Stream.concat(syntax.sources().of(value).stream(), iterated(syntax, value).stream())
+                .toList();
         if (own.isEmpty() && value instanceof Expression.Call call) {
             if (call.arguments().isEmpty() && Set.of("name", "toString").contains(call.name())) {
                 return call.receiver().filter(any -> conversion.isEmpty()).stream()
@@ -215,8 +217,8 @@ public final class PassedConstants {
                         .toList();
             }
             String owner = call.receiver().map(Trees::nameOf).orElse("");
-            // The name of a list is not that of its elements.
-            own = conversion.isEmpty() && Containers.listsElements(owner, call.name(), source.isInPlace())
+            // The text of a list is not that of its elements.
+            own = !conversion.equals("toString") && Containers.listsElements(owner, call.name(), source.isInPlace())
                     ? call.arguments()
                     : List.of();
         }
@@ -229,6 +231,13 @@ public final class PassedConstants {
         return (own.isEmpty() ? ofField : own.stream().map(each -> new Mention(member, each)))
                 .map(each -> new Source(each, false, conversion))
                 .toList();
+    }
+
+    /** Returns the list whose elements the variable of a for-each loop takes. */
+    private static Optional<Expression> iterated(BodySyntax syntax, Expression name) {
+        return syntax.variable(name)
+                .flatMap(variable -> syntax.container(variable.declaration()))
+                .flatMap(around -> around instanceof Statement.Loop loop ? loop.over() : Optional.empty());
     }
 
     /** Returns what is passed for a parameter; nothing if a caller may be unknown. */

@@ -2,6 +2,7 @@ package dev.fencing.proof.claim;
 
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
+import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
@@ -50,8 +51,10 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
                 .findFirst();
     }
 
-    /** Whether a write returns the epoch as it is, in the result column with this name or 1-based position. */
-    public static boolean isReturnedBy(Tokens write, String label, ClaimTable table) {
+    /** Whether a column in the result of a write is the epoch that it has stored. */
+    public static boolean isReturnedEpoch(BoundValue.Selected column, ClaimTable table) {
+        Tokens write = column.query();
+        String label = column.column();
         TokenCursor cursor = TokenCursor.of(write);
         int returning = cursor.find(0, write.size(), "RETURNING");
         int from = cursor.find(0, write.size(), "FROM");
@@ -65,9 +68,11 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
                         && (label.equals(table.epochColumn()) || label.equals(String.valueOf(i + 1))));
     }
 
-    /** Whether a query of the kind {@link Kind#SESSION} returns one value, and computes nothing from it. */
-    public static boolean isOnlySessionValue(Tokens query) {
-        return !query.hasAny(",", "+", "-", "*", "/");
+    /** Whether a column of this query is the epoch, or the only value of the session, with nothing computed from it. */
+    public boolean givesEpochIn(BoundValue.Selected column) {
+        return kind == Kind.SESSION
+                ? !column.query().hasAny(",", "+", "-", "*", "/")
+                : kind == Kind.COLUMN && labels.contains(column.column());
     }
 
     private static Optional<EpochQuery> of(Select select, ClaimTable table) {

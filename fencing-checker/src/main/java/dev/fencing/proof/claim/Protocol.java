@@ -1,10 +1,11 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.proof.claim.JobStates.Phase;
 import dev.fencing.proof.claim.JobStates.Reached;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,9 +108,10 @@ public final class Protocol {
         Set<String> statuses = new TreeSet<>(seen.named());
         statuses.addAll(List.of(JobRow.OTHER, JobRow.NULL));
         purge.table().claimedStatuses().forEach(each -> statuses.add(StatusValue.normalize(each)));
-        Worklist<String> reached = Worklist.of(
-                statuses.stream().filter(each -> mayFind(purge, each)).toList());
-        for (String status : reached) {
+        Set<String> reached =
+                statuses.stream().filter(each -> mayFind(purge, each)).collect(Collectors.toCollection(TreeSet::new));
+        for (Deque<String> pending = new ArrayDeque<>(reached); !pending.isEmpty(); ) {
+            String status = pending.pop();
             if (purge.countsAsHeld(new JobRow(status, RowState.Lease.NULL))) {
                 return Optional.of(new Fault(List.of(Optional.of(purge)), List.of()));
             }
@@ -119,7 +121,7 @@ public final class Protocol {
                 if (move.role() == Move.Role.CLAIM || stored.equals(Optional.of(JobRow.OTHER))) {
                     return Optional.of(new Fault(List.of(Optional.of(move), Optional.of(purge)), List.of(move)));
                 }
-                stored.ifPresent(reached::add);
+                stored.filter(reached::add).ifPresent(pending::add);
             }
         }
         return Optional.empty();

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -177,39 +178,20 @@ record ClaimedEpochs(
      */
     private boolean isReadBack(Expression epoch) {
         BoundValue value = at(claims.get(0), epoch);
-        return !value.incremented()
-                && values.column(epoch)
-                        .filter(column -> claims.stream()
-                                        .anyMatch(claim -> claim.call()
-                                                        .span()
-                                                        .equals(column.query().span())
-                                                && value.read()
-                                                        .filter(read -> EpochQuery.isReturnedBy(
-                                                                read.query(),
-                                                                read.column(),
-                                                                claim.keys().table()))
-                                                        .isPresent())
-                                || reads.stream()
-                                        .anyMatch(read -> read.call()
-                                                        .span()
-                                                        .equals(column.query().span())
-                                                && claims.stream()
-                                                        .allMatch(claim -> claim.call()
-                                                                        .span()
-                                                                        .end()
-                                                                < read.call()
-                                                                        .span()
-                                                                        .end())
-                                                && (read.query().kind() == EpochQuery.Kind.SESSION
-                                                        ? value.read()
-                                                                .filter(each ->
-                                                                        EpochQuery.isOnlySessionValue(each.query()))
-                                                                .isPresent()
-                                                        : read.query().kind() == EpochQuery.Kind.COLUMN
-                                                                && read.query()
-                                                                        .labels()
-                                                                        .contains(column.label()))))
-                        .isPresent();
+        Optional<Span> query = values.column(epoch).map(column -> column.query().span());
+        if (value.incremented() || value.read().isEmpty() || query.isEmpty()) {
+            return false;
+        }
+        BoundValue.Selected column = value.read().get();
+        Span at = query.get();
+        if (claims.stream().allMatch(claim -> claim.call().span().end() < at.end())) {
+            return reads.stream()
+                    .anyMatch(read ->
+                            read.call().span().equals(at) && read.query().givesEpochIn(column));
+        }
+        return claims.stream()
+                .anyMatch(claim -> claim.call().span().equals(at)
+                        && EpochQuery.isReturnedEpoch(column, claim.keys().table()));
     }
 
     private boolean isReadBefore(Expression epoch) {

@@ -6,8 +6,8 @@ import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Field;
+import dev.fencing.rule.parse.AttributeOperands;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Token;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import java.util.List;
@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -93,15 +92,15 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
             return query;
         }
         ProgramIndex module = entities.module();
-        Set<Integer> starts =
-                AttributeOperands.of(module.sql().parse(query).tokens(), EntityQueries.column(status)).stream()
-                        .filter(token -> constants.contains(token.value())
-                                && module.fieldSignature(entity.className(), token.value())
-                                        .isEmpty())
-                        .map(Token::start)
-                        .collect(Collectors.toSet());
+        Set<Integer> operands = AttributeOperands.of(module.sql().parse(query), EntityQueries.column(status));
         return query.replace(
-                WORD, match -> starts.contains(match.start()) ? literal.apply(match.group()) : Optional.empty());
+                WORD,
+                match -> Optional.of(match.group())
+                        .filter(name -> operands.contains(match.start())
+                                && constants.contains(name)
+                                && module.fieldSignature(entity.className(), name)
+                                        .isEmpty())
+                        .flatMap(literal));
     }
 
     private String column(String column) {

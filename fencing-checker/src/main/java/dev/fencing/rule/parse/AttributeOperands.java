@@ -1,20 +1,23 @@
-package dev.fencing.code.models.orm;
+package dev.fencing.rule.parse;
 
-import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the bare names that a query compares with an attribute or assigns to it. HQL gives them its type. */
-final class AttributeOperands {
+public final class AttributeOperands {
 
     private static final String[] COMPARISONS = {"=", "<>", "!=", "<", "<=", ">", ">="};
 
     private AttributeOperands() {}
 
-    static List<Token> of(Tokens query, String attribute) {
+    /** Returns the offsets of those names in the text. {@code attribute} is in lower case. */
+    public static Set<Integer> of(ParsedSql sql, String attribute) {
+        Tokens query = sql.tokens();
         TokenCursor cursor = TokenCursor.of(query);
         List<Integer> operands = new ArrayList<>();
         for (int at = 0; at < query.size(); at++) {
@@ -36,8 +39,8 @@ final class AttributeOperands {
         return operands.stream()
                 .filter(at ->
                         cursor.isKind(at, TokenKind.WORD) && !query.is(at - 1, ".") && !query.isAny(at + 1, ".", "("))
-                .map(query::get)
-                .toList();
+                .map(at -> query.get(at).start())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the positions after the given keywords of one CASE expression. */
