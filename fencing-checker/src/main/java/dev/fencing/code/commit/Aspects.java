@@ -13,7 +13,6 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
@@ -36,7 +35,7 @@ final class Aspects {
      * @param pointcuts none if they are not known
      * @param detaches whether it may also run the method on another thread, or in another transaction
      */
-    record Advice(Member in, List<String> pointcuts, boolean detaches) {}
+    record Advice(Member in, List<Pointcuts.Definition> pointcuts, boolean detaches) {}
 
     private static final String PROCEED = "proceed";
 
@@ -58,12 +57,15 @@ final class Aspects {
         return !files.isEmpty();
     }
 
-    /** Returns the advice that may interfere with a method. */
-    List<Advice> around(Pointcuts.Target method) {
+    /** Returns the advice that may interfere with a method, whose hierarchy has these classes and annotations. */
+    List<Advice> around(Member method, List<String> classes, List<String> annotations) {
+        if (interfering.isEmpty()) {
+            return List.of();
+        }
+        Pointcuts pointcuts = new Pointcuts(new AdvisedMethods(graph).of(method, classes, annotations));
         return interfering.stream()
                 .filter(advice -> advice.pointcuts().isEmpty()
-                        || advice.pointcuts().stream()
-                                .anyMatch(new Pointcuts(method, name -> definition(advice.in(), name))::maySelect))
+                        || advice.pointcuts().stream().anyMatch(pointcuts::maySelect))
                 .toList();
     }
 
@@ -114,14 +116,24 @@ final class Aspects {
                 && Names.simple(method.result()).equals("Object");
     }
 
-    private void add(Member member, Object function, List<String> pointcuts) {
+    private void add(Member member, Object function, List<String> expressions) {
+        Pointcuts.Scope scope = new Scope(graph, member);
+        addWith(
+                member,
+                function,
+                expressions.stream()
+                        .map(each -> new Pointcuts.Definition(each, scope))
+                        .toList());
+    }
+
+    private void addWith(Member member, Object function, List<Pointcuts.Definition> pointcuts) {
         TypedBody body = graph.body(member);
         BodySyntax syntax = body.syntax();
         Optional<Member> helper = function instanceof Method method
                 ? Trees.onlyResult(method).flatMap(result -> helper(body, result))
                 : Optional.empty();
         if (helper.isPresent()) {
-            add(helper.get(), helper.get().method(), pointcuts);
+            addWith(helper.get(), helper.get().method(), pointcuts);
             return;
         }
         List<Expression> calls = Trees.find(function, Expression.class)
@@ -246,21 +258,38 @@ final class Aspects {
         return all;
     }
 
-    private Optional<String> definition(Member advice, String name) {
-        return Stream.concat(
-                        advice.method().parameters().stream()
-                                .filter(each -> each.name().equals(name))
-                                .map(Parameter::type),
-                        graph
-                                .declared(
-                                        name.contains(".")
-                                                ? module.qualified(Names.parent(name), advice.in())
-                                                : advice.className(),
-                                        Names.simple(name))
-                                .stream()
-                                .flatMap(method -> method.method().annotations().stream()
-                                        .filter(each -> each.is("Pointcut"))
-                                        .flatMap(each -> module.strings(each, "value", method.in()).stream())))
-                .findFirst();
+    private record Scope(CallGraph graph, Member method) implements Pointcuts.Scope {
+
+        @Override
+        public Optional<String> parameterType(String name) {
+            return method.method().parameters().stream()
+                    .filter(each -> each.name().equals(name))
+                    .map(each -> graph.module().qualified(each.type(), method.in()))
+                    .findFirst();
+        }
+
+        /** An aspect may inherit a pointcut, and its subclasses may override it. */
+        @Override
+        public List<Pointcuts.Definition> pointcut(String name) {
+            ProgramIndex module = graph.module();
+            String type = name.contains(".")
+                    ? module.qualified(Names.parent(name).replace('$', '.'), method.in())
+                    : method.className();
+            List<Pointcuts.Definition> all = new ArrayList<>();
+            for (Member each : Stream.concat(module.withSupertypes(type).stream(), graph.subtypes(type))
+                    .flatMap(owner -> graph.declared(owner, Names.simple(name)).stream())
+                    .toList()) {
+                for (Annotation annotation : each.method().annotations()) {
+                    if (annotation.is("Pointcut")) {
+                        List<String> texts = module.strings(annotation, "value", each.in());
+                        if (texts.isEmpty()) {
+                            return List.of();
+                        }
+                        texts.forEach(text -> all.add(new Pointcuts.Definition(text, new Scope(graph, each))));
+                    }
+                }
+            }
+            return all;
+        }
     }
 }

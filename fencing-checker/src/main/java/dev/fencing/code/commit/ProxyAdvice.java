@@ -9,7 +9,6 @@ import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.library.Pointcuts;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.Transactions;
@@ -97,8 +96,7 @@ record ProxyAdvice(
         boolean mayBeBean = Components.of(graph).contains(method.className())
                 || !aspects.exist()
                 || !Proxies.of(graph).isCreatedByHand(method.className());
-        List<Aspects.Advice> advice =
-                mayBeBean ? aspects.around(new Pointcuts.Target(method.method().name(), classes, names)) : List.of();
+        List<Aspects.Advice> advice = mayBeBean ? aspects.around(method, classes, names) : List.of();
         // An annotation of the application asks an aspect for something, which may be another pool or transaction.
         boolean hasOwnAdvice = !advice.isEmpty()
                 || (aspects.exist()
@@ -110,7 +108,7 @@ record ProxyAdvice(
                 .toList();
         Optional<Rules> rules = isComposed(graph, method)
                 ? Optional.of(Rules.unreliable(module, Propagation.UNKNOWN))
-                : new DeclaredTransactions(graph).written(method).map(each -> rules(module, method, each));
+                : new DeclaredTransactions(graph).written(method).map(each -> rules(graph, method, each));
         boolean mayBeIgnored = rules.isPresent()
                 && !declared.isEmpty()
                 && (!isRead(graph, method, declared.get(0)) || isLostByInheritance(graph, method, declared.get(0)));
@@ -239,7 +237,8 @@ record ProxyAdvice(
                                         .anyMatch(each -> each.is(Transactions.ANNOTATION))));
     }
 
-    private static Rules rules(ProgramIndex module, Member method, DeclaredTransactions.Declared declared) {
+    private static Rules rules(CallGraph graph, Member method, DeclaredTransactions.Declared declared) {
+        ProgramIndex module = graph.module();
         Annotation annotation = declared.annotation();
         Function<String, Stream<String>> types = element ->
                 Attribute.constants(annotation, element).stream().map(type -> module.qualified(type, method.in()));
@@ -266,7 +265,11 @@ record ProxyAdvice(
                 module,
                 isReadOnly ? propagation.withoutOwnTransaction() : propagation,
                 manager,
-                Stream.of("rollbackFor", "rollbackOn").flatMap(types).toList(),
+                Stream.concat(
+                                Stream.of("rollbackFor", "rollbackOn").flatMap(types),
+                                Stream.of(Exceptions.EXCEPTION)
+                                        .filter(any -> DefaultRollback.of(graph).coversAll()))
+                        .toList(),
                 module.strings(annotation, "rollbackForClassName", method.in()).stream()
                         .filter(name -> !name.isEmpty())
                         .toList(),

@@ -22,6 +22,13 @@ public final class SpringTransactions {
     public static final List<String> ASPECTS =
             List.of("ProceedingJoinPoint", "MethodInterceptor", "MethodInvocation", "AfterThrowing", "AroundInvoke");
 
+    /** The code that may give a bean another name than its declaration does. */
+    public static final List<String> BEAN_NAMING =
+            List.of("NameGenerator", "registerBean", "registerAlias", "ImportResource");
+
+    /** The code that replaces how the settings of {@code @Transactional} are read. */
+    public static final String ROLLBACK_RULES = "TransactionAttributeSource";
+
     /** A class that only Spring 5 and earlier have. */
     public static final String OF_SPRING_5 = "org.springframework.jca.cci.core.CciTemplate";
 
@@ -50,6 +57,14 @@ public final class SpringTransactions {
                         || BackgroundWork.isSchedule(name)
                         || name.matches(
                                 "\\w*Listener|\\w*Mapping|C\\w*Value|CanIgnore\\w*|ClaimStatement|NonJobWriter|ConfiguredTable"));
+    }
+
+    /** Whether an annotation on a configuration class is known not to keep Spring from loading it. */
+    public static boolean isUnconditional(String annotation) {
+        return annotation.startsWith("lombok.")
+                || ((annotation.startsWith(Frameworks.SPRING) || !annotation.contains("."))
+                        && LibraryTypes.simple(annotation)
+                                .matches("Configuration|SpringBootApplication|Enable\\w+|Import|\\w+Scan"));
     }
 
     public static boolean isJdbiTransaction(String annotation) {

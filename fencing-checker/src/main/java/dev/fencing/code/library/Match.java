@@ -1,0 +1,29 @@
+package dev.fencing.code.library;
+
+/** Whether a pointcut selects a method. Only a certain answer can be negated. */
+enum Match {
+    NEVER,
+    MAYBE,
+    ALWAYS;
+
+    static Match of(boolean isPossible, boolean isCertain) {
+        return isCertain ? ALWAYS : isPossible ? MAYBE : NEVER;
+    }
+
+    Match and(Match other) {
+        return compareTo(other) < 0 ? this : other;
+    }
+
+    Match or(Match other) {
+        return compareTo(other) > 0 ? this : other;
+    }
+
+    Match not() {
+        return of(this != ALWAYS, this == NEVER);
+    }
+
+    /** Returns the answer if it is not known which of two applies. */
+    Match either(Match other) {
+        return this == other ? this : MAYBE;
+    }
+}
