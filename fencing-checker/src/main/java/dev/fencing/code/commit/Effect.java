@@ -4,6 +4,8 @@ package dev.fencing.code.commit;
 enum Effect {
     /** It runs a statement, or begins or ends a transaction. */
     DATABASE,
+    /** A proxy or a template begins a transaction for it. */
+    BEGINS,
     /** It may do more to its caller's transaction than send statements whose failures it lets out. */
     INTERFERES,
     /** It sends a statement that may commit, such as one with an unknown part. */

@@ -33,6 +33,7 @@ final class Effects {
 
     private final TransactionModel model;
     private final Summary ofCalls = new Summary(this::ofCalls);
+    private final Summary ofBoundaries = new Summary(this::ofBoundaries);
     private final Summary ofStatements = new Summary(this::ofStatements);
     private final Summary ofEntities = new Summary(this::ofEntities);
     private final Summary ofControl = new Summary(this::ofControl);
@@ -72,6 +73,7 @@ final class Effects {
     private Summary summary(Effect effect) {
         return switch (effect) {
             case DATABASE, SNEAKS, READS_CONTEXT -> ofCalls;
+            case BEGINS -> ofBoundaries;
             case LOADS_JOBS -> ofEntities;
             case INTERFERES, MAY_COMMIT -> ofControl;
             case CHECKS_IN_WRITE -> ofWrites;
@@ -107,6 +109,17 @@ final class Effects {
             found.add(Effect.SNEAKS);
         }
         return found;
+    }
+
+    private Set<Effect> ofBoundaries(Member member) {
+        TypedBody body = model.graph.body(member);
+        ProxyAdvice advice = model.advice(member);
+        return advice.transaction().isPresent()
+                        || advice.isJdbiTransaction()
+                        || body.syntax().calls().stream()
+                                .anyMatch(call -> model.wiring().isTemplateCall(body, call))
+                ? Set.of(Effect.BEGINS)
+                : Set.of();
     }
 
     private Set<Effect> ofStatements(Member member) {

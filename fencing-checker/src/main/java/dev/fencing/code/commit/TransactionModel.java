@@ -275,13 +275,20 @@ public final class TransactionModel {
     }
 
     private boolean mayBegin(Member member, TypedBody body) {
-        return advice(member).transaction().isPresent()
-                || advice(member).isJdbiTransaction()
+        return effects.hasItself(member, Effect.BEGINS)
                 || body.syntax().calls().stream()
                         .anyMatch(call -> sql.controls(body, call)
-                                || wiring().isTemplateCall(body, call)
-                                || (call.arguments().stream().anyMatch(Trees::isFunction)
-                                        && body.targets(call).stream().anyMatch(each -> has(each, Effect.DATABASE))));
+                                || (passesCallback(body, call)
+                                        && body.targets(call).stream()
+                                                .anyMatch(each ->
+                                                        has(each, Effect.DATABASE) || has(each, Effect.BEGINS))));
+    }
+
+    private static boolean passesCallback(TypedBody body, Expression.Call call) {
+        return call.arguments().stream()
+                .flatMap(each -> body.syntax().sources().ends(each).stream())
+                .anyMatch(each -> Trees.isFunction(each)
+                        || (each instanceof Expression.New made && made.body().isPresent()));
     }
 
     boolean usesDatabase(TypedBody body, Expression.Call call) {

@@ -1,0 +1,5 @@
+package shop;
+
+interface Transactions {
+    void write(Runnable block);
+}
