@@ -167,6 +167,11 @@ final class KnownValues {
             return Optional.of(Tracked.of(Constant.NO_ROWS));
         } else if (arguments.isEmpty() && method.matches("(int|long|boolean)Value")) {
             return Optional.of(receiver);
+        } else if (arguments.isEmpty()
+                && method.equals("single")
+                && receiver.constant().isNumber()) {
+            // A query of JdbcClient has a number only if it counts rows.
+            return Optional.of(receiver);
         }
         return ofRows(method, receiver, first);
     }

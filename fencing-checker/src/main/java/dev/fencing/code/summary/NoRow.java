@@ -47,8 +47,12 @@ public enum NoRow {
                 || output == ClaimOutput.ANY_COUNT) {
             return ANYTHING;
         } else if (output == ClaimOutput.ROW_WITH_COUNT) {
-            return call.name().equals("queryForObject")
-                            && call.arguments().stream().anyMatch(Expression.ClassLiteral.class::isInstance)
+            boolean takesValue = call.name().equals("queryForObject")
+                    || types.syntax()
+                            .calledOn(call)
+                            .filter(next -> next.name().equals("single"))
+                            .isPresent();
+            return takesValue && call.arguments().stream().anyMatch(Expression.ClassLiteral.class::isInstance)
                     ? ZERO
                     : ANYTHING;
         }
