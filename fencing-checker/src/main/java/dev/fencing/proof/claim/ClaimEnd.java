@@ -2,8 +2,11 @@ package dev.fencing.proof.claim;
 
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.TokenKind;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Write;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,6 +26,23 @@ public final class ClaimEnd {
                         change.to(table.epochColumn()),
                         change.to(table.leaseColumn()).filter(any -> !table.hasStatus()))
                 .anyMatch(each -> each.value().size() == 1 && each.value().is(0, "NULL"));
-        return clears || change.status() == StatusValue.FREE;
+        List<BoundValue.Constant> choices = change.to(table.statusColumn())
+                .filter(each -> each.value().size() == 1)
+                .flatMap(each -> each.value().list().stream())
+                .filter(token -> token.kind() == TokenKind.PARAMETER)
+                .flatMap(token -> setting.bound().apply(token).stream())
+                .flatMap(value -> value.choices().stream())
+                .toList();
+        return clears
+                || change.status() == StatusValue.FREE
+                || (!choices.isEmpty() && choices.stream().allMatch(each -> frees(update, table, scope, each)));
+    }
+
+    /** Whether an update leaves its row without a holder if its status is bound to a constant. */
+    private static boolean frees(Write.Update update, ClaimTable table, Scope scope, BoundValue.Constant status) {
+        ClaimSetting setting =
+                ClaimSetting.of(token -> Optional.of(BoundValue.named("status").with(Optional.of(status))));
+        return new RowChange(table, scope, RowChange.inlined(update.assignments(), table, setting)).status()
+                == StatusValue.FREE;
     }
 }

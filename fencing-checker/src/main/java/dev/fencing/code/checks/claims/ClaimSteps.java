@@ -9,6 +9,7 @@ import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimContext;
@@ -18,6 +19,7 @@ import dev.fencing.code.summary.PassedConstants;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.proof.claim.ClaimOutput;
@@ -168,8 +170,7 @@ final class ClaimSteps {
                 Budget.spend(100L
                         * (inner.claims().size()
                                 + inner.reads().size()
-                                + inner.locks().size()
-                                + inner.acknowledgements().size()));
+                                + inner.locks().size()));
                 for (Claim claim : inner.claims()) {
                     found.claims()
                             .add(new Claim(
@@ -191,18 +192,35 @@ final class ClaimSteps {
                                     names.at(call, read.keys()),
                                     read.isSingle()));
                 }
-                inner.acknowledgements()
-                        .forEach(each -> found.acknowledgements()
-                                .add(new Acknowledgement(call, names.at(call, each.keys()), each.isLast())));
                 inner.locks().forEach(lock -> found.locks().add(new Lock(call, names.at(call, lock.keys()))));
             }
         });
+        // Any string that is passed to a method which returns a count is taken for executed, even a status.
+        callee(body, code).filter(any -> uses.isEmpty()).stream()
+                .flatMap(callee -> acknowledgementsIn(body, call, callee))
+                .forEach(each -> found.acknowledgements()
+                        .add(new Acknowledgement(call, names.at(call, each.keys()), each.isLast())));
         if (found.reads().size() == reads) {
             GeneratedQuery.of(body, call, declarations)
                     .filter(any -> found.claims().stream()
                             .noneMatch(each -> each.call().span().equals(call.span())))
                     .ifPresent(query -> found.reads().add(query.read(values)));
         }
+    }
+
+    private Stream<Acknowledgement> acknowledgementsIn(MethodState body, Expression.Call call, Callee callee) {
+        ProgramIndex module = body.module();
+        // The summaries have no bodies for an interface with one method, which any lambda might implement.
+        Stream<Steps> implementations = module.implementations().overrides(callee).stream()
+                .filter(any -> summaries.bodies(callee).isEmpty()
+                        && Lambdas.of(module).implementing(callee.owner()).isEmpty())
+                .flatMap(each -> summaries.body(module.methods().callee(each)).stream())
+                .map(this::of);
+        List<Acknowledgement> all = Stream.concat(inCallee(body, call, callee).stream(), implementations)
+                .flatMap(each -> each.acknowledgements().stream())
+                .toList();
+        Budget.spend(100L * all.size());
+        return all.stream();
     }
 
     private boolean mayReturnEpoch(Callee callee) {

@@ -24,16 +24,28 @@ import java.util.function.Predicate;
  */
 record FollowingCode(Span call, Predicate<Statement.Loop> isOverJobs, Predicate<Statement> mayThrow) {
 
-    /** Returns the statements and conditions. They include that of the call only if it may run again. */
-    List<Statement> in(Statement body, boolean callMayThrow) {
+    /**
+     * @param statements the statements and conditions, which include that of the call only if it may run again
+     * @param mayReturn whether the code may end otherwise than with an exception
+     */
+    record Found(List<Statement> statements, boolean mayReturn) {}
+
+    Found in(Statement body, boolean callMayReturn, boolean callMayThrow) {
         List<Node> nodes = ControlFlowGraph.of(body).nodes();
         Deque<Node> pending = new ArrayDeque<>();
-        nodes.stream()
+        List<Node> starts = nodes.stream()
                 .filter(node -> node.instruction()
                         .code()
                         .filter(code -> code.span().contains(call))
                         .isPresent())
-                .forEach(node -> pending.addAll(successors(node, callMayThrow)));
+                .toList();
+        for (Node start : starts) {
+            boolean isThrown = start.instruction().code().orElseThrow() instanceof Statement.Throw;
+            start.edges().stream()
+                    .filter(edge -> edge.kind() == Edge.Kind.EXCEPTION ? callMayThrow || isThrown : callMayReturn)
+                    .forEach(edge -> pending.add(edge.to()));
+        }
+        boolean startsNextJob = false;
         Set<Node> reached = new LinkedHashSet<>();
         while (!pending.isEmpty()) {
             Budget.spend(10);
@@ -44,6 +56,7 @@ record FollowingCode(Span call, Predicate<Statement.Loop> isOverJobs, Predicate<
             if (node.instruction() instanceof Instruction.LoopEnd end
                     && end.loop().body().span().contains(call)
                     && isOverJobs.test(end.loop())) {
+                startsNextJob = true;
                 pending.addAll(exits(
                         nodes.subList(
                                 node.successor(Edge.Kind.NORMAL).orElseThrow().index(), node.index()),
@@ -54,9 +67,11 @@ record FollowingCode(Span call, Predicate<Statement.Loop> isOverJobs, Predicate<
                         node, node.instruction().code().map(mayThrow::test).orElse(isDispatch(node))));
             }
         }
-        return reached.stream()
-                .flatMap(node -> node.instruction().code().stream())
-                .toList();
+        return new Found(
+                reached.stream()
+                        .flatMap(node -> node.instruction().code().stream())
+                        .toList(),
+                starts.isEmpty() || startsNextJob || reached.contains(nodes.get(nodes.size() - 1)));
     }
 
     /** Whether an expression is evaluated after a call, in the same statement or condition. */

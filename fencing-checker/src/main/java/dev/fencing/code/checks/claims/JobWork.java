@@ -8,6 +8,7 @@ import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.IdleCalls;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.CallSite;
@@ -70,6 +71,50 @@ final class JobWork {
                                 .anyMatch(call -> onlyEndsClaim(body, call)
                                         && !isIn(body, body.code().get(0), call)))
                         .isPresent();
+    }
+
+    /** Whether a call runs a claim method, which may implement the method that it names. */
+    boolean claims(MethodState body, Expression call) {
+        if (!isCall(call)) {
+            return false;
+        }
+        List<Member> bodies =
+                targets(body, call).stream().filter(Member::hasBody).toList();
+        return body.site(call).flatMap(CallSite::callee).filter(Callee::claims).isPresent()
+                || (!bodies.isEmpty()
+                        && bodies.stream().map(this::callee).allMatch(Callee::claims)
+                        && targets(body, call).stream().noneMatch(this::mayBeLambda));
+    }
+
+    private boolean mayBeLambda(Member method) {
+        return !method.hasBody()
+                && !Lambdas.of(graph.module()).implementing(method.className()).isEmpty();
+    }
+
+    /** Whether a helper does no work but to run the callback that it is given, perhaps in a transaction. */
+    boolean onlyRunsCallback(MethodState body, Expression.Call runner, Expression callback) {
+        List<Member> targets = targets(body, runner);
+        int position = BodySyntax.position(runner.arguments(), callback);
+        return targets.stream().anyMatch(Member::hasBody)
+                && targets.stream()
+                        .allMatch(target -> target.hasBody()
+                                ? bodyOf(target)
+                                        .filter(helper -> onlyRuns(helper, position))
+                                        .isPresent()
+                                : !target.isCompiled() && !mayBeLambda(target));
+    }
+
+    private boolean onlyRuns(MethodState helper, int position) {
+        Member member = helper.types().member();
+        List<Expression.Call> runs = helper.types().syntax().calls().stream()
+                .filter(call -> call.receiver()
+                        .filter(each -> position >= 0 && graph.parameter(new Mention(member, each)) == position)
+                        .isPresent())
+                .toList();
+        // A default method of the callback's interface may do anything.
+        return runs.size() == 1
+                && targets(helper, runs.get(0)).stream().noneMatch(Member::hasBody)
+                && !isIn(helper, helper.code().get(0), runs.get(0));
     }
 
     boolean mayThrow(MethodState body, Expression call) {
@@ -156,8 +201,7 @@ final class JobWork {
                     call.receiver()
                             .map(each -> SourceText.compact(body.file(), each.span()))
                             .orElse(""));
-        } else if (site.flatMap(CallSite::callee).filter(Callee::claims).isPresent()
-                || (code instanceof Expression.New && IdleCalls.isException(owner))) {
+        } else if (claims(body, code) || (code instanceof Expression.New && IdleCalls.isException(owner))) {
             return false;
         }
         List<Member> targets = targets(body, code);

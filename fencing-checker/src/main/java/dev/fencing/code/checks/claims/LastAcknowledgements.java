@@ -3,6 +3,7 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.budget.Budget;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.dataflow.EpochFields;
@@ -18,6 +19,7 @@ import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
@@ -45,8 +47,9 @@ public final class LastAcknowledgements {
      * @param hasWorked whether it may have written something, which a transaction around it would commit
      * @param hasClaimed whether it takes the claim itself, so that running it again is another job
      * @param mayThrow whether it may throw after the statement
+     * @param mayReturn whether it may return after the statement
      */
-    private record Passed(boolean hasWorked, boolean hasClaimed, boolean mayThrow) {}
+    private record Passed(boolean hasWorked, boolean hasClaimed, boolean mayThrow, boolean mayReturn) {}
 
     private final ClaimSteps steps;
     private final CallGraph graph;
@@ -116,7 +119,7 @@ public final class LastAcknowledgements {
 
     /** Whether something may commit with a call, or work follows it in its iteration, here or in a caller. */
     boolean hasDependentWork(MethodState body, Expression call) {
-        if (endsAfter(body, call, new Passed(false, false, false))) {
+        if (endsAfter(body, call, new Passed(false, false, false, true))) {
             return false;
         }
         Worklist<Mention> pending = Worklist.of(List.of(new Mention(body.types().member(), call)));
@@ -157,7 +160,7 @@ public final class LastAcknowledgements {
                 ? lambda.body()
                 : body.code().get(0);
         return new FollowingCode(call.span(), loop -> true, each -> false)
-                .in(code, false).stream()
+                .in(code, true, false).statements().stream()
                         .anyMatch(each -> iteration.span().contains(each.span()) && work.isIn(body, each, call));
     }
 
@@ -173,7 +176,7 @@ public final class LastAcknowledgements {
     private boolean isLast(MethodState body, Span at) {
         return callAt(body, at)
                 .map(call -> work.onlyEndsClaim(body, call)
-                        && endsAfter(body, call, new Passed(false, false, work.mayThrow(body, call))))
+                        && endsAfter(body, call, new Passed(false, false, work.mayThrow(body, call), true)))
                 .orElseGet(() -> body.inlined().values().stream()
                         .anyMatch(helper ->
                                 helper.file().path().equals(body.file().path()) && isLast(helper, at)));
@@ -197,25 +200,32 @@ public final class LastAcknowledgements {
         Statement code = closure.orElse(null) instanceof Expression.Lambda lambda
                 ? lambda.body()
                 : body.code().get(0);
-        List<Statement> following = new FollowingCode(
+        FollowingCode.Found found = new FollowingCode(
                         call.span(),
                         loop -> (inside.hasClaimed()
                                         || body.claimLoops().contains(loop.span())
-                                        || claimsItself(body, loop.body(), call))
+                                        || claimsItself(body, loop.body(), call)
+                                        || claimsInCondition(body, loop, call))
                                 && !carriesValues(body.types().syntax(), loop),
                         work.throwing(body))
-                .in(code, inside.mayThrow());
+                .in(code, inside.mayReturn(), inside.mayThrow());
+        List<Statement> following = found.statements();
         if (following.stream().anyMatch(each -> each.span().contains(call.span()) || work.isIn(body, each, call))
-                || Trees.find(code, Expression.class)
-                        .anyMatch(
-                                each -> FollowingCode.completesStatement(code, call, each) && work.is(body, each, call))
+                || (inside.mayReturn()
+                        && Trees.find(code, Expression.class)
+                                .anyMatch(each -> FollowingCode.completesStatement(code, call, each)
+                                        && work.is(body, each, call)))
                 || work.closesResource(body, code, call)) {
             return false;
         }
         Passed passed = new Passed(
                 inside.hasWorked() || work.isIn(body, code, call),
-                inside.hasClaimed() || claimsItself(body, code, call),
-                inside.mayThrow() || following.stream().anyMatch(work.throwing(body)));
+                inside.hasClaimed()
+                        || claimsItself(body, code, call)
+                        || Trees.find(code, Statement.Loop.class).anyMatch(loop -> claimsInCondition(body, loop, call)),
+                inside.mayThrow() || !found.mayReturn() || following.stream().anyMatch(work.throwing(body)),
+                // Whoever runs a callback may catch its exception.
+                found.mayReturn() || closure.isPresent());
         return closure.map(callback -> endsAfterCallback(body, callback, passed))
                 .orElseGet(() ->
                         !exits.get(new Exit(body.types().member(), passed)).contains(false));
@@ -242,8 +252,10 @@ public final class LastAcknowledgements {
 
     /** Whether a call gets its job, or the ticket that it presents, from a claim in some code. */
     private boolean claimsItself(MethodState body, Statement code, Expression call) {
-        Set<Span> claims = steps.of(body).claims().stream()
-                .map(claim -> claim.call().span())
+        Set<Span> claims = Stream.concat(
+                        steps.of(body).claims().stream().map(ClaimSteps.Claim::call),
+                        body.calls().keySet().stream().filter(each -> work.claims(body, each)))
+                .map(Expression::span)
                 .filter(code.span()::contains)
                 .collect(Collectors.toSet());
         Stream<Span> tickets = steps.of(body).claims().stream()
@@ -260,10 +272,26 @@ public final class LastAcknowledgements {
                         .reaches(call.span());
     }
 
+    /** The same for {@code while ((job = claim()) != null)}. */
+    private boolean claimsInCondition(MethodState body, Statement.Loop loop, Expression call) {
+        BodySyntax syntax = body.types().syntax();
+        Set<String> jobs = loop.condition().stream()
+                .flatMap(condition -> Trees.find(condition, Expression.Assignment.class))
+                .filter(each -> work.claims(body, each.value()))
+                .flatMap(each -> syntax.variable(each.target()).stream())
+                .map(LocalVariable::name)
+                .collect(Collectors.toSet());
+        return !jobs.isEmpty() && new Taint(loop.body(), jobs, Set.of()).reaches(call.span());
+    }
+
     private boolean endsAfterCallback(MethodState body, Expression callback, Passed passed) {
         Expression.Call runner = body.types().syntax().consumer(callback).orElse(null);
-        if (runner == null || !graph.body(body.types().member()).targets(runner).isEmpty()) {
+        if (runner == null) {
             return false;
+        } else if (!graph.body(body.types().member()).targets(runner).isEmpty()) {
+            return !passed.hasWorked()
+                    && work.onlyRunsCallback(body, runner, callback)
+                    && endsAfter(body, runner, passed);
         }
         String owner =
                 runner.receiver().map(each -> body.types().type(each).name()).orElse("");
@@ -301,9 +329,18 @@ public final class LastAcknowledgements {
                 && (passed.hasWorked() || !member.method().isVoid())) {
             return false;
         }
+        // The publisher and the other listeners go on whatever such a listener returns or throws.
+        boolean isEntry = passed.hasClaimed()
+                && member.method().isVoid()
+                && FrameworkCalls.of(graph).isListener(member)
+                && !FrameworkCalls.of(graph).runsBeforeCommit(member)
+                && member.method().annotations().stream()
+                        .noneMatch(each -> each.value("fallbackExecution").isPresent());
         return links.stream()
+                .filter(link -> !isEntry
+                        || graph.body(link.caller()).targets(link.call()).contains(member))
                 .allMatch(link -> work.bodyOf(link.caller())
-                        // After a listener, the other listeners of its event run.
+                        // After any other listener, the other listeners of its event run.
                         .filter(any ->
                                 graph.body(link.caller()).targets(link.call()).contains(member))
                         .flatMap(caller ->
