@@ -74,8 +74,6 @@ final class ExecutedSql {
         Optional<Bound> of(StatementRole.Bind parameter, SourceCalls.Invocation call, State state);
     }
 
-    private record Operand(Expression argument, SqlUse.Bound bound) {}
-
     private record Text(ParsedSql text, SqlUse use) {}
 
     /** The statements of one method, by the call that executes them. */
@@ -296,7 +294,7 @@ final class ExecutedSql {
                             .texts(each.use())
                             .forEach(text -> found.executed()
                                     .computeIfAbsent(call.span(), key -> new ArrayList<>())
-                                    .add(inBody(values, each, text, lock, found.bound())));
+                                    .add(inBody(body, values, each, text, lock, found.bound())));
                 }
             }
             for (SqlUse use : body.uses()) {
@@ -315,6 +313,7 @@ final class ExecutedSql {
     }
 
     private Sql inBody(
+            MethodState body,
             ClaimValues values,
             MethodState.Execution execution,
             ParsedSql text,
@@ -324,29 +323,49 @@ final class ExecutedSql {
                 .inCall(
                         role(text, execution.use(), lock.isPresent()),
                         lock.filter(any -> execution.use().language() == Language.ENTITIES));
-        Map<StatementRole.Bind, Operand> all = new HashMap<>();
+        Map<StatementRole.Bind, Operands> all = new HashMap<>();
         for (StatementRole.Bind parameter : role.binds()) {
-            execution
-                    .use()
-                    .bound(parameter.name(), parameter.ordinal(), Placeholders.in(text))
-                    .ifPresent(bound -> values.traced()
-                            .flatMap(traced -> traced.argumentAt(bound.at()))
-                            .ifPresent(argument -> {
-                                all.put(parameter, new Operand(argument, bound));
-                                operands.add(argument.span());
-                            }));
+            SqlUse use = execution.use();
+            use.bound(parameter.name(), parameter.ordinal(), Placeholders.in(text))
+                    .flatMap(bound -> ofHelper(body, use, parameter, bound, operands)
+                            .or(() -> ofArgument(values, use, bound, operands)))
+                    .ifPresent(operand -> all.put(parameter, operand));
         }
         return new Sql(
                 role,
                 execution.outcome(),
-                (parameter, call, state) -> Optional.ofNullable(all.get(parameter))
-                        .filter(each -> each.bound().exact() || isOnlySource(call, execution.use(), each.argument()))
-                        .map(each -> bound(
-                                state.get(call.frame().slot(each.argument().span())),
-                                call.body().type(each.argument()).name(),
-                                parameter,
-                                each.bound())),
+                (parameter, call, state) ->
+                        Optional.ofNullable(all.get(parameter)).flatMap(each -> each.of(parameter, call, state)),
                 false);
+    }
+
+    private Optional<Operands> ofArgument(ClaimValues values, SqlUse use, SqlUse.Bound bound, Set<Span> operands) {
+        return values.traced().flatMap(traced -> traced.argumentAt(bound.at())).map(argument -> {
+            operands.add(argument.span());
+            return (parameter, call, state) -> Optional.of(argument)
+                    .filter(any -> bound.exact() || isOnlySource(call, use, argument))
+                    .map(any -> bound(
+                            state.get(call.frame().slot(argument.span())),
+                            call.body().type(argument).name(),
+                            parameter,
+                            bound));
+        });
+    }
+
+    private Optional<Operands> ofHelper(
+            MethodState body, SqlUse use, StatementRole.Bind bind, SqlUse.Bound bound, Set<Span> operands) {
+        return Optional.of(use)
+                .filter(each -> each.is(SqlUse.Trait.OF_HELPER))
+                .flatMap(any -> new HelperOperands(graph, body).of(bind, bound))
+                .map(operand -> {
+                    operand.argument().ifPresent(operands::add);
+                    return (parameter, call, state) -> {
+                        Tracked value = state.get(operand.slot().apply(call.frame()));
+                        return Optional.of(new Bound(
+                                value.asEpoch(value.epoch() || bound.source() instanceof Bindings.Source.Claim),
+                                operand.properties()));
+                    };
+                });
     }
 
     /** Whether one expression builds and executes a statement, and binds nothing but the properties of one object. */

@@ -28,6 +28,7 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         method.body().ifPresent(body.code()::add);
         List<Value> results = invoke(method, arguments, true);
         evaluator.assignedFields().end();
+        new WrapperHelpers(body.module()).complete(body);
         return results;
     }
 

@@ -18,6 +18,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Wrapper;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides which callees are evaluated with the arguments of a call site. */
 final class CallInliner {
@@ -104,15 +106,20 @@ final class CallInliner {
                         .anyMatch(value -> value instanceof Value.Prepared
                                 || (value instanceof Value.Text
                                         && !value.cells().isEmpty()));
-        if (!text
+        boolean isIrrelevant = !text
                 && !checkedHere
                 && !mutates
                 && (callee.isFencedWrite()
                         || callee.claims()
                         || !(matters(values)
                                 || copiesClaim(call, callee, values)
-                                || (body.place().claims() && evaluator.objects().carries(callee.result()))))) {
-            return Optional.empty();
+                                || (body.place().claims() && evaluator.objects().carries(callee.result()))));
+        if (isIrrelevant) {
+            if (method.isEmpty()
+                    || !new WrapperHelpers(body.module()).isFollowed(new Member(in.orElseThrow(), method.get()))) {
+                return Optional.empty();
+            }
+            wrappers(values.stream()).forEach(Wrapper::passHelper);
         }
         boolean here = in.filter(known -> known.file().path().equals(body.file().path()))
                 .isPresent();
@@ -161,6 +168,8 @@ final class CallInliner {
         }
         Value result = joined.get();
         evaluated = true;
+        instead.ifPresent(at -> wrappers(Stream.concat(values.stream(), Stream.of(result)))
+                .forEach(each -> each.moveTo(callee.name(), at)));
         if (result instanceof Value.DeclaredText) {
             return Optional.of(result);
         }
@@ -169,6 +178,11 @@ final class CallInliner {
             if (result instanceof Value.Building begun) {
                 begun.statements().forEach(each -> each.returnTo(call.span()));
             }
+            return Optional.of(result);
+        }
+        if (result instanceof Value.Wrapped wrapped
+                && new WrapperHelpers(body.module()).isFollowed(new Member(in.get(), method.get()))) {
+            wrapped.wrapper().passHelper();
             return Optional.of(result);
         }
         if (result instanceof Value.Text string) {
@@ -182,6 +196,12 @@ final class CallInliner {
             return Optional.of(result);
         }
         return callee.isVoid() ? Optional.empty() : result.returnedFrom(callee.name(), instead);
+    }
+
+    private static Stream<Wrapper> wrappers(Stream<Value> values) {
+        return values.filter(Value.Wrapped.class::isInstance)
+                .map(each -> ((Value.Wrapped) each).wrapper())
+                .distinct();
     }
 
     /** A callee may replace the epoch in such an object, as with one that it has read again. */

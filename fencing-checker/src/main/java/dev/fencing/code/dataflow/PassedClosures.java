@@ -59,6 +59,7 @@ record PassedClosures(MethodState body, ExpressionEvaluator evaluator) {
                 || !arguments.stream()
                         .allMatch(each -> each instanceof Value.Plain
                                 || each instanceof Value.Prepared
+                                || each instanceof Value.Wrapped
                                 || Sequences.isRow(each))) {
             closure.repeatedly(Optional.empty());
             return Optional.empty();

@@ -157,6 +157,11 @@ public final class LibraryTypes {
         return QueryDsl.begins(type).isPresent();
     }
 
+    /** Whether an object of this type collects the conditions and assignments of a statement for a mapper. */
+    public static boolean isConditionWrapper(String type) {
+        return MyBatisPlus.isWrapper(type);
+    }
+
     /** Whether a method of this name returns one generated record or, if {@code many} is set, several. */
     public static boolean returnsRecords(String method, boolean many) {
         return Jooq.onContext(method).contains(many ? new Operation.ReturnsRecords() : new Operation.ReturnsRecord());

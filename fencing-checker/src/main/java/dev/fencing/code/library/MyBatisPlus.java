@@ -121,6 +121,10 @@ public final class MyBatisPlus {
         return SERVICES.contains(qualifiedType) || OTHERS.contains(qualifiedType);
     }
 
+    static boolean isWrapper(String qualifiedType) {
+        return qualifiedType.startsWith("com.baomidou.mybatisplus.") && qualifiedType.endsWith("Wrapper");
+    }
+
     /** Returns the position of the raw query that a wrapper's method puts in parentheses, or -1. */
     public static int subquery(String method) {
         return method.equals("exists") || method.equals("notExists") ? 0 : method.endsWith("Sql") ? 1 : -1;

@@ -265,6 +265,13 @@ public final class MethodState {
         }
     }
 
+    /** Records that a call executes one of these statements, and none that was recorded for it before. */
+    public void executeOnly(Expression call, List<SqlUse> statements) {
+        executed.remove(call);
+        uses.addAll(statements);
+        statements.forEach(use -> execute(call, use, Operation.Outcome.COUNT));
+    }
+
     public List<Execution> executedBy(Expression call) {
         return executed.getOrDefault(call, List.of());
     }

@@ -85,6 +85,8 @@ public final class SqlUse {
         RETURNED,
         /** It was rendered from the calls of a query builder. */
         BUILT,
+        /** It was built across methods. Baselines know such a statement by its call, and not by its text. */
+        OF_HELPER,
 
         /** Its bind values may change before it is executed. */
         REBOUND,

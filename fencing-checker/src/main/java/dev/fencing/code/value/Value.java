@@ -285,7 +285,7 @@ public sealed interface Value {
         }
 
         /** Relocates a fragment from another file to its use. */
-        private Fragment from(String name, Span use) {
+        Fragment from(String name, Span use) {
             return new Fragment(
                     new TextExpression.Constant(name, use.start(), text, false), bound, qualifier, column, loose);
         }

@@ -7,6 +7,7 @@ import dev.fencing.code.value.Value.Fragment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +18,7 @@ public final class Wrapper implements Mutable {
     /** A part of the statement, and what replaces it unless every path adds it. */
     private record Part(Object change, Fragment definite, Optional<Fragment> otherwise) {}
 
-    private final Span at;
+    private Span at;
     private final Memory memory;
     private final Library library;
     private final Mutations mutations;
@@ -26,6 +27,7 @@ public final class Wrapper implements Mutable {
 
     private Fragment suffix = Fragment.NONE;
     private boolean escaped;
+    private boolean isOfHelper;
 
     public Wrapper(Span at, Memory memory, Library library) {
         this.at = at;
@@ -74,6 +76,27 @@ public final class Wrapper implements Mutable {
     @Override
     public void escape() {
         escaped = true;
+    }
+
+    /** Notes that a helper is evaluated only for this wrapper's sake. */
+    public void passHelper() {
+        isOfHelper = true;
+    }
+
+    public boolean isOfHelper() {
+        return isOfHelper;
+    }
+
+    /** Moves the positions of all parts to the call of a helper in another file. */
+    public void moveTo(String helper, Span call) {
+        UnaryOperator<Part> moved = part -> new Part(
+                part.change(),
+                part.definite().from(helper, call),
+                part.otherwise().map(each -> each.from(helper, call)));
+        at = call;
+        assignments.replaceAll(moved);
+        groups.forEach(group -> group.replaceAll(moved));
+        suffix = hasSuffix() ? suffix.from(helper, call) : suffix;
     }
 
     public Optional<Fragment> condition() {

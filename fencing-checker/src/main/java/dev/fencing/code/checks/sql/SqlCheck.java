@@ -149,7 +149,8 @@ public record SqlCheck(
             } else if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use));
             }
-            if (use.generated().isPresent() && placed.statement().isPresent()) {
+            if ((use.generated().isPresent() || use.is(SqlUse.Trait.OF_HELPER))
+                    && placed.statement().isPresent()) {
                 placed = placed.about(placed.statement().get().withoutText());
             }
             if (!placed.edits().isEmpty() && Expansion.of(use.text()).size() > 1) {

@@ -179,7 +179,8 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
         return expression instanceof Expression.Call call && ROWS.contains(call.name()) ? call.arguments() : List.of();
     }
 
-    private static String parameter(String written) {
+    /** Returns the name of the parameter to which an expression is bound. */
+    public static String parameter(String written) {
         return "value_" + written.replaceAll("\\W+", "_");
     }
 

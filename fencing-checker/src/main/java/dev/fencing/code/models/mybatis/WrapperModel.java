@@ -129,6 +129,9 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
         }
         for (BuiltStatement statement : statements) {
             SqlUse use = evaluator.use(statement);
+            if (collected.wrapper().isOfHelper()) {
+                use.mark(SqlUse.Trait.OF_HELPER);
+            }
             body.execute(call, use, Outcome.COUNT);
         }
         return evaluator.opaque(call);
