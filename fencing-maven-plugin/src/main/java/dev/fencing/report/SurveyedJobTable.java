@@ -15,18 +15,25 @@ import java.util.stream.Stream;
 /**
  * A table that the survey takes for one of jobs or locks.
  *
- * @param hasToken whether it has an epoch or a ticket
  * @param claims the methods that claim its rows
  * @param workers the jobs that claim its rows, or work on a claimed one
  */
 public record SurveyedJobTable(
         ClaimTable table,
         boolean isDeclared,
-        boolean hasToken,
+        Token token,
         InferredTable.Takeover takeover,
         List<String> claims,
         List<Judged> statements,
         Set<String> workers) {
+
+    /** Whether the table has an epoch or ticket, or else where to keep one. */
+    public enum Token {
+        PRESENT,
+        /** A ticket can replace the holder's name, which needs no migration. */
+        IN_HOLDER,
+        IN_NEW_COLUMN
+    }
 
     /** What is known against a statement, the worst first. */
     public enum Verdict {
@@ -78,7 +85,12 @@ public record SurveyedJobTable(
     }
 
     public static SurveyedJobTable declared(ClaimTable table, Set<String> workers) {
-        return new SurveyedJobTable(table, true, true, InferredTable.Takeover.BY_AGE, List.of(), List.of(), workers);
+        return new SurveyedJobTable(
+                table, true, Token.PRESENT, InferredTable.Takeover.BY_AGE, List.of(), List.of(), workers);
+    }
+
+    public boolean hasToken() {
+        return token == Token.PRESENT;
     }
 
     public String name() {
@@ -121,13 +133,20 @@ public record SurveyedJobTable(
         if (takeover == InferredTable.Takeover.NOT_FOUND) {
             lines.add(
                     "No statement was found that takes a held job over by its age. You need the rest only if something does.");
-        } else if (!hasToken) {
+        } else if (!hasToken()) {
             lines.add("It has no epoch or ticket, so nothing tells one claim of a job from the next.");
         }
-        if (!hasToken) {
+        if (token == Token.IN_HOLDER) {
+            lines.add("make a ticket in each claim, which needs no migration: store UUID.randomUUID().toString() in "
+                    + epoch + ", instead of the holder's name");
+        } else if (token == Token.IN_NEW_COLUMN) {
             lines.add("add the column: ALTER TABLE " + table.name() + " ADD COLUMN " + epoch
                     + " BIGINT NOT NULL DEFAULT 0");
-            lines.add("raise and return it in each claim: SET " + epoch + " = " + epoch + " + 1");
+            lines.add("raise it in each claim: SET " + epoch + " = " + epoch + " + 1");
+        }
+        if (!hasToken()) {
+            lines.add(
+                    "return the stored value with each job: in an attribute of its entity, or in a record component with @FencingEpoch");
         }
         lines.add("declare: " + declaration());
         if (table.declaredKey().isEmpty()) {

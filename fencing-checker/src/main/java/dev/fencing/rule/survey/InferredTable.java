@@ -9,10 +9,17 @@ import java.util.function.Predicate;
 /**
  * A job table that the survey has recognised. If it has no epoch or ticket, its declaration names a column to add.
  *
+ * @param holderFitsTicket whether each claim could store a new value in the holder's column, because no statement
+ *     selects jobs by the holder alone
  * @param workers the jobs that claim its rows, or work on a claimed one
  */
 public record InferredTable(
-        ClaimTable table, boolean hasToken, Takeover takeover, List<Step> steps, Set<String> workers) {
+        ClaimTable table,
+        boolean hasToken,
+        boolean holderFitsTicket,
+        Takeover takeover,
+        List<Step> steps,
+        Set<String> workers) {
     /** Whether a worker can lose its job. */
     public enum Takeover {
         BY_AGE,

@@ -200,13 +200,14 @@ public final class JobTableInference {
 
     private boolean isToken(String column) {
         boolean isNamed = ColumnNames.EPOCH.or(ColumnNames.TICKET).test(column);
-        // Many tables count their attempts, and reset that count. It is an epoch only if a statement compares it.
+        // Many tables count their attempts. That count is an epoch only if a statement compares it, and none resets it.
         boolean isUsed = comparisons(column) > 0
                 || (isNamed && ColumnNames.LEASE.test(column))
                 || column.matches(".*(epoch|fenc).*");
         return switch (claim.value(column).kind()) {
             case RANDOM -> isUsed || isNamed || ColumnNames.HOLDER.test(column);
-            case INCREMENT -> isUsed;
+            case INCREMENT ->
+                isUsed && table.changes().stream().noneMatch(each -> each.stores(column, StoredValue.Kind.CONSTANT));
             case UNKNOWN -> isUsed && isNamed;
             default -> false;
         };

@@ -54,11 +54,24 @@ final class StatementRoles {
         return new InferredTable(
                 declared,
                 hasToken,
+                declared.holderColumn().filter(this::fitsTicket).isPresent(),
                 takeover,
                 steps,
                 Stream.concat(claims.stream(), ofWorker.stream())
                         .flatMap(each -> order.jobs(each).stream())
                         .collect(Collectors.toSet()));
+    }
+
+    /**
+     * Code that finds the jobs of an instance, as after a restart, needs the name. So does a claim that lets its owner
+     * take a job again.
+     */
+    private boolean fitsTicket(String holder) {
+        List<String> key = declared.keyColumns();
+        return table.all().stream()
+                .filter(each -> each.tests(holder, ColumnTest.Kind.EQUALS, ColumnTest.Kind.COMPARED))
+                .noneMatch(each -> claims.contains(each)
+                        || !(each.isOfEntity() || key.stream().allMatch(each::selectsBy)));
     }
 
     /** A changed entity may be flushed only at the commit. */

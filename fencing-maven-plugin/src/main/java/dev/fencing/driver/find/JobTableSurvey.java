@@ -18,6 +18,7 @@ import dev.fencing.rule.survey.InferredTable.Role;
 import dev.fencing.rule.survey.JobTableSearch;
 import dev.fencing.rule.survey.RowStatement;
 import dev.fencing.schema.Column;
+import dev.fencing.schema.DataType;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.SchemaChange;
 import dev.fencing.schema.Table;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +41,11 @@ import java.util.stream.Stream;
 public final class JobTableSurvey {
     /** The other rules need the annotations that the user has yet to write. */
     private static final Set<Rule> FAULTS = Set.of(Rule.UnfencedAcknowledgement, Rule.UnfencedClaim);
+
+    private static final int UUID_LENGTH = 36;
+    private static final Pattern SIZED_TEXT = Pattern.compile("[A-Z ]*CHAR[A-Z2 ]*\\((\\d{1,9})\\b.*");
+    private static final Pattern LONG_TEXT =
+            Pattern.compile("[A-Z]*TEXT\\b.*|VARCHAR|CHARACTER VARYING|N?VARCHAR\\(MAX\\)");
 
     private final Build build;
     private final Program program;
@@ -106,10 +113,11 @@ public final class JobTableSurvey {
                 progress);
         for (JobTableSearch.Table each : undeclared) {
             InferredTable table = each.inferred();
+            SurveyedJobTable.Token token = token(table, schemas);
             tables.add(new SurveyedJobTable(
-                    table.table(),
+                    token == SurveyedJobTable.Token.IN_HOLDER ? withTicketInHolder(table.table()) : table.table(),
                     false,
-                    table.hasToken(),
+                    token,
                     table.takeover(),
                     each.claimMethods(),
                     table.steps().stream()
@@ -182,8 +190,54 @@ public final class JobTableSurvey {
         };
     }
 
-    /** Many projects create their tables in scripts that no migration tool runs. */
+    private SurveyedJobTable.Token token(InferredTable inferred, List<Schema> schemas) {
+        ClaimTable table = inferred.table();
+        if (inferred.hasToken()) {
+            return SurveyedJobTable.Token.PRESENT;
+        }
+        return inferred.holderFitsTicket()
+                        && definitions(table.name(), schemas)
+                                .flatMap(List::stream)
+                                .filter(each -> table.holderColumn().equals(Optional.of(each.name())))
+                                .findFirst()
+                                .filter(each -> holdsUuid(each.type()))
+                                .isPresent()
+                ? SurveyedJobTable.Token.IN_HOLDER
+                : SurveyedJobTable.Token.IN_NEW_COLUMN;
+    }
+
+    private static boolean holdsUuid(DataType type) {
+        Matcher sized = SIZED_TEXT.matcher(type.name());
+        return sized.matches()
+                ? Integer.parseInt(sized.group(1)) >= UUID_LENGTH
+                : LONG_TEXT.matcher(type.name()).matches();
+    }
+
+    private static ClaimTable withTicketInHolder(ClaimTable table) {
+        return new ClaimTable(
+                table.name(),
+                table.holderColumn().orElseThrow(),
+                table.statusColumn(),
+                table.claimedStatuses(),
+                table.leaseColumn(),
+                table.declaredKey(),
+                Optional.empty(),
+                table.leaseKind(),
+                true);
+    }
+
     private Optional<List<String>> key(TableName table, List<Schema> schemas) {
+        return definitions(table, schemas)
+                .map(columns ->
+                        columns.stream().filter(Column::inKey).map(Column::name).toList())
+                .filter(key -> !key.isEmpty())
+                .findFirst();
+    }
+
+    /**
+     * Returns the columns of each definition. Many projects create their tables in scripts that no migration tool runs.
+     */
+    private Stream<List<Column>> definitions(TableName table, List<Schema> schemas) {
         Pattern named = Pattern.compile(table.name(), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
         Stream<List<Column>> ofScripts = group.stream()
                 .flatMap(each -> each.inputs().scripts().stream())
@@ -194,13 +248,6 @@ public final class JobTableSurvey {
                         ? Stream.of(create.columns())
                         : Stream.empty());
         return Stream.concat(
-                        schemas.stream()
-                                .flatMap(each -> each.tables(table).stream())
-                                .map(Table::columns),
-                        ofScripts)
-                .map(columns ->
-                        columns.stream().filter(Column::inKey).map(Column::name).toList())
-                .filter(key -> !key.isEmpty())
-                .findFirst();
+                schemas.stream().flatMap(each -> each.tables(table).stream()).map(Table::columns), ofScripts);
     }
 }
