@@ -4,8 +4,8 @@ import dev.fencing.budget.Diagnostics;
 import dev.fencing.code.checks.BudgetCheck;
 import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.MemberChecker;
-import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
+import dev.fencing.code.checks.claims.EpochAdvice;
 import dev.fencing.code.checks.claims.LockedQueryCheck;
 import dev.fencing.code.checks.claims.RepeatedKeyCheck;
 import dev.fencing.code.checks.claims.RowStatementCheck;
@@ -116,7 +116,7 @@ public final class JavaChecker {
     private final RepeatedKeyCheck repeatedKeys;
     private final LockedQueryCheck lockedQueries;
     private final UnreadCodeCheck unreadCode;
-    private final RequestAdvice requestAdvice;
+    private final EpochAdvice advice;
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
@@ -219,7 +219,7 @@ public final class JavaChecker {
         this.workerCalls = new WorkerCallCheck(declaredSql, declarations, queries, summaries, claimEntities.changes());
         this.workerFaults = analyses.faults();
         this.repeatedKeys = new RepeatedKeyCheck(orm, declaredSql, queries, summaries, protocols);
-        this.requestAdvice = new RequestAdvice(orm.graph(), declarations);
+        this.advice = new EpochAdvice(declaredSql, declarations, summaries, transactions);
         this.today = today;
         this.suppressions = suppressions;
     }
@@ -338,7 +338,7 @@ public final class JavaChecker {
                             .add(member, each.rule(), each.at().span(), each.table(), each.message(), each.fix()));
         }
         EpochOrigins origins = new EpochOrigins(module, file);
-        CheckResult result = requestAdvice.apply(file, local.findings().result(local.allowances()));
+        CheckResult result = advice.apply(file, local.findings().result(local.allowances()));
         return Results.map(
                 CodeSummaries.of(orm.graph())
                         .addTo(suppressions ? Suppressions.in(file).apply(result) : result, file),
@@ -379,6 +379,10 @@ public final class JavaChecker {
                 .running(statement)
                 .flatMap(code -> pathCheck.jobs(code, table).stream())
                 .toList();
+    }
+
+    EpochAdvice advice() {
+        return advice;
     }
 
     StoredStatements stored() {

@@ -52,6 +52,11 @@ public final class ProjectChecker {
         return checker.jobs(statement, table);
     }
 
+    /** Fits the fix of a finding in a mapper file to the method of its statement, and to that method's callers. */
+    public Finding advised(Finding finding, String statement) {
+        return checker.advice().apply(finding, statement);
+    }
+
     /** Returns the entry points in the files that have been checked. */
     public List<EntryPoint> entryPoints() {
         return checker.entryPoints();

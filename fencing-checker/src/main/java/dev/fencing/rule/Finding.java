@@ -251,6 +251,11 @@ public record Finding(
         });
     }
 
+    /** Returns a copy whose fix has another text, and the same edits and kind. For internal use. */
+    public Finding advising(String advice) {
+        return with(copy -> copy.remedy = Optional.of(advice));
+    }
+
     /** Returns a copy whose fix is of this kind. For internal use. */
     public Finding fixedBy(FixKind kind) {
         return with(copy -> copy.fixKind = kind);

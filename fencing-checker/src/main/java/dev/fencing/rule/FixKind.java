@@ -12,5 +12,9 @@ public enum FixKind {
     HOLD_ROW,
     /** javac does not see all that the proof needs. */
     RUN_PLUGIN,
+    /** It offers one fix for a worker, and another for code without a claim. */
+    DEPENDS_ON_CALLER,
+    /** A claim must take only a free job, and give it a new epoch or ticket. */
+    CLAIM,
     OTHER
 }

@@ -3,6 +3,7 @@ package dev.fencing.table;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,7 +14,8 @@ import java.util.Optional;
  *
  * @param mappedTable the table of the entity, if the statement writes an entity
  * @param attributes the entity's attributes, by the column names that the rules use for them; for example,
- *     {@code audit_writerepoch} stands for {@code audit.writerEpoch}
+ *     {@code audit_writerepoch} stands for {@code audit.writerEpoch}. Also the enum constants of a status, by its
+ *     column and the literal that the rules use, as in {@code status'DONE'}
  * @param host the kind of text that contains the statement
  */
 public record Wording(Optional<TableName> mappedTable, Map<String, String> attributes, Host host) {
@@ -95,12 +97,29 @@ public record Wording(Optional<TableName> mappedTable, Map<String, String> attri
         return quoted.append(tokens.text().chars().substring(at, to)).toString();
     }
 
-    /** Returns one of the tokens in the user's notation. String literals are never changed. */
+    /**
+     * Returns one of the tokens in the user's notation. A string literal is changed only if it stands for an enum
+     * constant.
+     */
     public String quote(Tokens tokens, Token token) {
         String written = tokens.text().chars().substring(token.start(), token.end());
         if (token.kind() == TokenKind.PARAMETER && written.startsWith("#{") && written.endsWith("}")) {
             return mapperParameter(written.substring(2, written.length() - 1));
         }
+        if (token.kind() == TokenKind.STRING && mappedTable.isPresent()) {
+            return attributes.getOrDefault(columnBefore(tokens, token) + written, written);
+        }
         return token.kind() == TokenKind.WORD ? column(written) : written;
+    }
+
+    /** Returns the name that a literal is compared with or assigned to. */
+    private static String columnBefore(Tokens tokens, Token literal) {
+        int at = tokens.list().indexOf(literal);
+        while (at > 0
+                && (tokens.get(at).kind() == TokenKind.STRING
+                        || tokens.isAny(at, "=", "<>", "!=", "(", ",", "IN", "NOT"))) {
+            at--;
+        }
+        return at < 0 ? "" : tokens.get(at).value().toLowerCase(Locale.ROOT);
     }
 }

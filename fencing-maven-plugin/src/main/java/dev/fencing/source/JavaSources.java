@@ -334,6 +334,11 @@ public final class JavaSources {
         return last.orElseThrow().survey().jobTables(search);
     }
 
+    /** Fits the fix of a finding about a mapper's statement to the callers that the last {@link #check} has seen. */
+    public Finding advised(Finding finding, String statement) {
+        return last.map(each -> each.advised(finding, statement)).orElse(finding);
+    }
+
     /** Returns the jobs, with the writes that the last {@link #check} has found. */
     public List<SurveyedJob> jobs() {
         return jobs.get();

@@ -17,12 +17,12 @@ import java.util.Optional;
 public record Gap(String problem, String fix, Optional<Position> exit) {
 
     private static final String CHECK =
-            "Update the job's row, or select it FOR UPDATE, by its key and the claim's epoch, in the transaction of the write.";
+            "Update the job's row, or select it FOR UPDATE, by its key, the claim's epoch and the held status, in the transaction of the write.";
 
     static final Gap NO_CHECK = new Gap(
             "no claim check is known to run in its transaction",
             CHECK
-                    + " Throw if that finds no row. Or lock the row by its key, and compare the epoch in Java. @Version without a lock is not proved.");
+                    + " Throw if that finds no row. Or lock the row by its key, and compare both in Java. Pass the epoch in a parameter or record component with @FencingEpoch. @Version without a lock is not proved.");
 
     static final Gap NO_TRANSACTION = new Gap(
             "it is not known to run in a transaction, so it may commit without the claim check",

@@ -12,6 +12,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.MethodSummaries;
@@ -23,11 +24,13 @@ import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -254,6 +257,32 @@ public final class TransactionModel {
                 member,
                 key -> links().above(links().to(member).stream().map(Links.Link::caller)).stream()
                         .anyMatch(this::mayBegin));
+    }
+
+    /** Whether a method writes a table with a statement that has a claim check in its own condition. */
+    public boolean checksInOwnWrite(Member member, TableName table) {
+        return effects.checksInOwnWrite(member)
+                && statementsIn(member).stream()
+                        .flatMap(role -> role.checkedTable().stream())
+                        .anyMatch(table::matches);
+    }
+
+    /** Returns the methods that may run in one transaction with a method, or that it calls. */
+    public Set<Member> inTransactionOf(Member member) {
+        Predicate<Member> begins = each -> each.hasBody() && mayBegin(each);
+        Set<Member> above = Worklist.closure(
+                List.of(member),
+                next -> begins.test(next)
+                        ? Stream.empty()
+                        : links().to(next).stream().map(Links.Link::caller));
+        return Worklist.closure(
+                above.stream()
+                        .filter(each -> each.equals(member) || begins.test(each))
+                        .toList(),
+                next -> callees(next)
+                        .filter(each -> has(each, Effect.DATABASE)
+                                || !each.hasBody()
+                                || sql.mayLeadToJob(StaticType.of(each.className()))));
     }
 
     /** Whether a method may begin a transaction, itself or through a helper that takes a callback. */

@@ -11,6 +11,7 @@ import dev.fencing.proof.claim.RoutineLock;
 import dev.fencing.proof.claim.RoutineLocks;
 import dev.fencing.proof.fence.InsertProof;
 import dev.fencing.proof.fence.InsertedRows;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
@@ -20,7 +21,10 @@ import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.fix.FixAdvisor;
+import dev.fencing.rule.message.Advice;
+import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.message.ClaimMessages;
+import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.WriteKindNames;
@@ -128,13 +132,22 @@ final class ClaimRules {
         if (verdict instanceof ClaimVerdict.UndeclaredStatus undeclared) {
             return WriteOutcome.violation(ClaimMessages.undeclaredStatus(table, undeclared.status(), wording));
         }
+        boolean hasCallers = isPlain && origin instanceof SqlOrigin.Code;
+        // Adding 1 instead would prove the statement, and use up the attempts of the job that it retries.
+        Optional<Advice> ownColumn = Optional.of(Advice.of(CallerFixes.forReset(table, wording)))
+                .filter(any -> hasCallers
+                        && !setting.inClaimMethod()
+                        && ClaimWrites.resetsEpoch(table, write)
+                        && moves.stream()
+                                .allMatch(move ->
+                                        move.endsClaim() || (move.status().isEmpty() && !move.renews())));
         if (hasNoClaim) {
             Diagnostic alone = ClaimMessages.ofNonJobWriter(table, nextEpoch(table, wording), wording);
             return moves.stream().allMatch(Move::needsNoClaim)
                     ? WriteOutcome.of(checkContext(write, table, ClaimVerdict.Sound.UNCLAIMED, wording)
                             .or(() -> protocol.checkOverruling(moves, alone))
                             .or(() -> protocol.check(moves, Optional.of(advisor))))
-                    : WriteOutcome.violation(alone);
+                    : WriteOutcome.violation(ownColumn.map(alone::withAdvice).orElse(alone));
         }
         List<Move> withoutClaim = ClaimProof.moves(write, target, declared.proofRules(), setting, true);
         boolean needsNoClaim = isPlain
@@ -153,25 +166,36 @@ final class ClaimRules {
         Diagnostic diagnostic;
         if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
             diagnostic = advisor.forClaimTable(
-                    counters,
-                    ClaimMessages.claim(table, write, claim.why(), nextEpoch(table, wording), wording),
-                    target,
-                    true,
-                    Optional.empty(),
-                    isSound);
+                            counters,
+                            ClaimMessages.claim(table, write, claim.why(), nextEpoch(table, wording), wording),
+                            target,
+                            true,
+                            Optional.empty(),
+                            isSound)
+                    .fixedBy(FixKind.CLAIM);
         } else if (verdict instanceof ClaimVerdict.UnfencedAcknowledgement acknowledgement) {
             Diagnostic plain = ClaimMessages.acknowledgement(
-                    table, write, acknowledgement.why(), nextEpoch(table, wording), wording);
-            boolean mayBeRequest = needsNoClaim && !runsOnce;
-            Diagnostic fixed =
-                    advisor.forClaimTable(counters, plain, target, false, protocol.missingTest(moves), isSound);
-            diagnostic = mayBeRequest
-                    ? ClaimMessages.orNonJobWriter(table, fixed)
-                    : ClaimMessages.orCancellation(table, write, fixed, wording);
+                    table, write, acknowledgement.why(), nextEpoch(table, wording), wording, hasCallers);
+            // A cancel that is added later may change only the status.
+            Optional<String> statusTest = hasCallers && ClaimWrites.endsInAnyStatus(target, write)
+                    ? Optional.of(protocol.heldTest())
+                    : protocol.missingTest(moves);
+            Diagnostic fixed = advisor.forClaimTable(counters, plain, target, false, statusTest, isSound);
+            if (hasCallers) {
+                Optional<String> ending = Optional.of(ClaimMessages.ending(table, nextEpoch(table, wording), wording))
+                        .filter(any -> withoutClaim.stream().anyMatch(move -> move.role() != Move.Role.OTHER));
+                diagnostic = CallerFixes.offered(fixed, table, write, ending, wording);
+            } else {
+                diagnostic = needsNoClaim && !runsOnce
+                        ? ClaimMessages.orNonJobWriter(table, fixed)
+                        : ClaimMessages.orCancellation(table, write, fixed, wording);
+            }
         } else {
             throw new AssertionError("unknown verdict: " + verdict);
         }
-        return new WriteOutcome(Optional.of(diagnostic), EpochResetRules.isReset(declared, origin));
+        return new WriteOutcome(
+                Optional.of(ownColumn.map(diagnostic::withAdvice).orElse(diagnostic)),
+                EpochResetRules.isReset(declared, origin));
     }
 
     /** Checks the queries in a statement that lock a job's row by its epoch. They are the holder's claim checks. */
@@ -321,7 +345,8 @@ final class ClaimRules {
         return bindings.other(sound.uses().stream()
                         .filter(use -> use.role() == EpochUse.Role.COMPARED)
                         .toList())
-                .map(value -> Messages.boundToOther(WriteKindNames.of(write), table.name(), value, wording))
+                .map(value -> ClaimMessages.boundToOther(
+                        table, Messages.boundToOther(WriteKindNames.of(write), table.name(), value, wording)))
                 .or(() -> bindings.other(sound.uses()).map(value -> ClaimMessages.storesOther(table, value, wording)))
                 .or(() -> deletes(write)
                                 && keys.addDelete(origin instanceof SqlOrigin.Migration

@@ -134,6 +134,14 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
                         .findFirst());
     }
 
+    /** Returns the test that a job is held. */
+    String heldTest() {
+        return protocols
+                .of(name())
+                .map(protocol -> statusTest(protocol, List.of()))
+                .orElseGet(() -> ClaimMessages.statusIn(table, table.claimedStatuses(), wording));
+    }
+
     private String statusTest(Protocol protocol, List<String> waiting) {
         Stream<String> held = table.claimedStatuses().stream().map(protocol::spelling);
         return ClaimMessages.statusIn(

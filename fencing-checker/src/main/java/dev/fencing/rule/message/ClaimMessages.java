@@ -1,5 +1,6 @@
 package dev.fencing.rule.message;
 
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.Tokens;
@@ -88,13 +89,16 @@ public final class ClaimMessages {
      * Returns the SQL condition under which code without a claim may make a write. A release needs a job that is held
      * and expired, because a finished one may have an expired lease too.
      */
-    private static String free(ClaimTable table, Write write, Wording wording) {
-        if (!table.hasStatus()) {
-            return unleased(table, wording);
-        }
-        return table.hasLease() && ClaimWrites.mayRelease(table, write)
+    static String free(ClaimTable table, Write write, Wording wording) {
+        return table.hasStatus() && table.hasLease() && ClaimWrites.mayRelease(table, write)
                 ? statusIn(table, table.claimedStatuses(), wording) + " AND " + expired(table, wording)
-                : wording.column(table.statusColumn()) + " NOT IN " + claimedStatuses(table);
+                : unheld(table, wording);
+    }
+
+    static String unheld(ClaimTable table, Wording wording) {
+        return table.hasStatus()
+                ? wording.column(table.statusColumn()) + " NOT IN " + claimedStatuses(table)
+                : unleased(table, wording);
     }
 
     private static String unleased(ClaimTable table, Wording wording) {
@@ -172,8 +176,11 @@ public final class ClaimMessages {
                         + ", or call the existing one.");
     }
 
+    /**
+     * If the statement {@code hasCallers} in Java, then {@link CallerFixes} adds the fixes for code without a claim.
+     */
     public static Diagnostic acknowledgement(
-            ClaimTable table, Write write, String reason, String nextEpoch, Wording wording) {
+            ClaimTable table, Write write, String reason, String nextEpoch, Wording wording, boolean hasCallers) {
         String comparison = wording.column(table.epochColumn()) + " = ";
         String problem = "This write to " + wording.table(table.name())
                 + " may change a row that another worker holds because " + reason + ".";
@@ -188,14 +195,17 @@ public final class ClaimMessages {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
                     problem,
-                    "Change only unclaimed rows: " + onlyFree + ". To stop a running job, "
-                            + ending(table, nextEpoch, wording) + " in a method with @NonJobWriter.");
+                    "Change only unclaimed rows: " + onlyFree
+                            + (hasCallers
+                                    ? ""
+                                    : ". To stop a running job, also set " + ending(table, nextEpoch, wording)
+                                            + " in a method with @NonJobWriter."));
         }
         String epochSubstitute = epochSubstitute(table, Condition.partsOf(write), nextEpoch, wording);
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
                 problem
-                        + (epochSubstitute.isEmpty()
+                        + (epochSubstitute.isEmpty() && !hasCallers
                                 ? " A caller without a claim can add " + onlyFree + "."
                                 : epochSubstitute),
                 Advice.of(
@@ -211,13 +221,14 @@ public final class ClaimMessages {
                 Rule.UnfencedAcknowledgement,
                 "This write of a @NonJobWriter may change a claim in " + wording.table(table.name())
                         + " without fencing its holder out, or grant a new one.",
-                "Leave the key, status, lease and holder as they are. Or, to end the claim, "
+                "Leave the key, status, lease and holder as they are. Or, to end the claim, also set "
                         + ending(table, nextEpoch, wording) + ", and grant no new one.");
     }
 
-    private static String ending(ClaimTable table, String nextEpoch, Wording wording) {
+    /** Returns the assignment by which code without a claim ends one. */
+    public static String ending(ClaimTable table, String nextEpoch, Wording wording) {
         String epoch = wording.column(table.epochColumn());
-        return "also set " + epoch + " = " + (table.hasTicket() ? "NULL" : nextEpoch);
+        return epoch + " = " + (table.hasTicket() ? "NULL" : nextEpoch);
     }
 
     public static Diagnostic withoutKey(ClaimTable table, Wording wording) {
@@ -229,6 +240,16 @@ public final class ClaimMessages {
                         + table.declaredKey().stream()
                                 .map(column -> " AND " + wording.column(column) + " = …")
                                 .collect(Collectors.joining()));
+    }
+
+    /** Reports a statement of the holder whose epoch parameter is bound to another value. */
+    public static Diagnostic boundToOther(ClaimTable table, Diagnostic general) {
+        return general.advice().kind() != FixKind.TAKE_EPOCH
+                ? general
+                : general.withAdvice(Advice.of("Bind the " + (table.hasTicket() ? "ticket" : "epoch")
+                                + " that the claim has stored. Return it from the @ClaimStatement method, and pass it on"
+                                + " in the job's entity, or in parameters and record components with @FencingEpoch.")
+                        .as(FixKind.TAKE_EPOCH));
     }
 
     /** Adds a second suggestion to a write that code without a claim may make. */

@@ -96,6 +96,22 @@ public final class ClaimWrites {
         return assignedValues(write, table.statusColumn()).anyMatch(value -> !value.has(TokenKind.STRING));
     }
 
+    /** Whether an UPDATE sets the epoch back to 0, as in {@code SET attempts = 0}. */
+    public static boolean resetsEpoch(ClaimTable table, Write write) {
+        return assignedValues(write, table.epochColumn())
+                .anyMatch(value -> value.asWritten().equals("0"));
+    }
+
+    /** Whether it deletes its job or changes the status, and its condition does not mention the status. */
+    public static boolean endsInAnyStatus(ClaimTable table, Write write) {
+        return table.hasStatus()
+                && (write instanceof Write.Delete
+                        || assignedValues(write, table.statusColumn()).findAny().isPresent())
+                && Condition.partsOf(write).stream()
+                        .flatMap(part -> part.list().stream())
+                        .noneMatch(token -> token.isName() && token.value().equalsIgnoreCase(table.statusColumn()));
+    }
+
     static boolean setsNumericStatus(ClaimTable table, Write write) {
         return assignedValues(write, table.statusColumn())
                 .anyMatch(value -> value.asWritten().matches("-?\\d+"));

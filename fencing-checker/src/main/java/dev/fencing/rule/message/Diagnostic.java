@@ -2,6 +2,7 @@ package dev.fencing.rule.message;
 
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.TableName;
@@ -55,7 +56,15 @@ public record Diagnostic(
      * fix.
      */
     public Diagnostic withAlternative(String alternative) {
-        return new Diagnostic(rule, message, advice.appendLine(Advice.of(alternative)), edits, isSummary, order);
+        return withAlternative(Advice.of(alternative));
+    }
+
+    Diagnostic withAlternative(Advice alternative) {
+        return new Diagnostic(rule, message, advice.appendLine(alternative), edits, isSummary, order);
+    }
+
+    public Diagnostic fixedBy(FixKind kind) {
+        return new Diagnostic(rule, message, advice.as(kind), edits, isSummary, order);
     }
 
     /** Returns a copy that shows the corrected statement instead of instructions. */

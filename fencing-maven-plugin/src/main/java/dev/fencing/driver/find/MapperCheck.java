@@ -21,6 +21,7 @@ import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.rule.result.Results;
 import dev.fencing.rule.result.UnprovedWrites;
+import dev.fencing.source.JavaSources;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
@@ -153,9 +154,15 @@ final class MapperCheck {
                 SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount), leftToCallers, alone, ids);
     }
 
-    /** Adds to each finding in a mapper the jobs that run its statement, so that a baseline accepts no other job. */
+    /**
+     * Adds to each finding in a mapper the jobs that run its statement, so that a baseline accepts no other job, and
+     * fits its fix to them.
+     */
     static CheckResult withJobs(
-            CheckResult found, List<Result> mappers, BiFunction<String, String, List<CallPaths.Entry>> jobs) {
+            CheckResult found,
+            List<Result> mappers,
+            BiFunction<String, String, List<CallPaths.Entry>> jobs,
+            JavaSources sources) {
         return Results.map(found, finding -> {
             Place place = new Place(finding.path(), finding.start());
             List<String> ids = mappers.stream()
@@ -166,6 +173,7 @@ final class MapperCheck {
                     .map(table -> finding.in(CodeSummary.ofMapper(ids.stream()
                             .flatMap(id -> jobs.apply(id, table).stream())
                             .toList())))
+                    .map(each -> ids.size() == 1 ? sources.advised(each, ids.get(0)) : each)
                     .orElse(finding);
         });
     }

@@ -191,8 +191,8 @@ public final class ProgramCheck {
         JavaSources.Checked java = java(ofCode, mappers, named.all());
         KotlinFindings kotlin = new KotlinFindings(program);
         Map<LoadedModule, CheckResult> sql = new LinkedHashMap<>();
-        results.forEach(
-                (module, own) -> sql.put(module, MapperCheck.withJobs(ResultMerger.all(own), mappers, java.jobs())));
+        results.forEach((module, own) ->
+                sql.put(module, MapperCheck.withJobs(ResultMerger.all(own), mappers, java.jobs(), program.sources())));
         FindingStages stages = new FindingStages(
                 program,
                 mappers,

@@ -7,7 +7,6 @@ import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.HeldRows;
 import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.JobCode;
@@ -213,7 +212,7 @@ public final class ClaimEntityCheck {
             report(member, at, table, kind, outcome.flatMap(HeldRows.Outcome::gap), findings);
             return false;
         }
-        Optional<Gap> error = rules.checkChange(member, at, outcome.get().found(), findings);
+        Optional<Gap> error = rules.checkChange(member, at, outcome.get().found(), fixes(member, table), findings);
         error.ifPresent(any -> report(member, at, table, kind, error, findings));
         return error.isEmpty();
     }
@@ -290,53 +289,34 @@ public final class ClaimEntityCheck {
         return declarations.claim(table.name()).orElseThrow();
     }
 
-    private void report(
-            Member member, Span at, ClaimTable table, String kind, Optional<Gap> gap, FileFindings findings) {
+    private JobEntityFixes fixes(Member member, ClaimTable table) {
         Optional<Entity> mapped = claimed.stream()
                 .filter(each -> each.table().equals(table))
                 .map(Claimed::entity)
                 .findFirst();
-        String entity = mapped.map(Entity::name).orElse(table.name().toString());
-        String epoch = mapped.map(each -> Entities.of(graph.module()).attribute(each, table.epochColumn()))
-                .orElse(table.epochColumn());
-        String value = table.hasTicket() ? "ticket" : "epoch";
-        boolean claims = graph.module().methods().callee(member).claims();
+        boolean changesEpoch = mapped.stream()
+                .anyMatch(entity -> changes.dirtyIn(member, entity).values().stream()
+                        .flatMap(List::stream)
+                        .flatMap(each -> each.attribute().stream())
+                        .anyMatch(each -> each.name()
+                                .equals(Entities.of(graph.module()).attribute(entity, table.epochColumn()))));
+        return new JobEntityFixes(graph, declarations, member, table, mapped, changesEpoch);
+    }
+
+    private void report(
+            Member member, Span at, ClaimTable table, String kind, Optional<Gap> gap, FileFindings findings) {
+        JobEntityFixes fixes = fixes(member, table);
+        boolean claims = fixes.claims();
         Rule rule = claims ? Rule.UnfencedClaim : Rule.UnfencedAcknowledgement;
-        String subject = kind.equals(DIRTY_CHECK) ? "This changes a managed " + entity + ", so dirty checking" : kind;
+        String subject =
+                kind.equals(DIRTY_CHECK) ? "This changes a managed " + fixes.entity() + ", so dirty checking" : kind;
         String message = subject + " writes the claim table " + table.name()
                 + gap.map(each -> ", but " + each.problem() + ".")
                         .orElse(
                                 claims
                                         ? " without requiring the row to be free."
-                                        : " without comparing " + epoch + " with the claim's " + value + ".");
-        String fix = claims
-                ? "Use an update query that sets " + epoch
-                        + (table.hasTicket()
-                                ? " to a new random UUID"
-                                : " = "
-                                        + SharedCounters.in(graph.module(), declarations)
-                                                .nextValues()
-                                                .getOrDefault(table.epochColumn(), epoch + " + 1"))
-                        + " where the row is free, and test its count. Then read the job again by its key, and return that."
-                        + (mapped.filter(Entity::tracked).isPresent()
-                                ? " Put @Modifying(flushAutomatically = true, clearAutomatically = true) on the update, or JPA returns the entity with its old "
-                                        + value + "."
-                                : "")
-                : "Use " + (ManagedEntities.deletes(kind) ? "a delete" : "an update") + " query on " + entity
-                        + " whose condition has " + epoch + " = :" + value
-                        + ", or excludes claimed rows, and test its count.";
-        if (gap.isPresent()) {
-            String steps = claims
-                    ? " Test that it is free, and " + (table.hasTicket() ? "store a new random UUID in " : "add 1 to ")
-                            + epoch + "."
-                    : " A worker must then compare " + epoch + " with its claim's " + value
-                            + ", and require the held status. A cancel or retry needs @NonJobWriter.";
-            fix = gap.get().fix() + (gap.get().asksForLock() ? steps + " Or u" + fix.substring(1) : "");
-        }
-        if (!claims && ManagedEntities.insertsOrUpdates(kind)) {
-            fix +=
-                    " To enqueue a job, use persist or an insert: saving a new object with an assigned key overwrites the job that has it.";
-        }
+                                        : " without comparing " + fixes.epoch() + " with the claim's " + fixes.value()
+                                                + ".");
         if (claims) {
             // This is the reason why the method seems to claim nothing.
             member.method().annotations().forEach(each -> findings.withdraw(rule, each.span()));
@@ -348,7 +328,8 @@ public final class ClaimEntityCheck {
                 at.start(),
                 WriteSite.Status.VIOLATING,
                 rule.id());
-        Problem problem = new Problem(rule, at, Optional.of(table.name().toString()), message, Optional.of(fix))
+        Problem problem = new Problem(
+                        rule, at, Optional.of(table.name().toString()), message, Optional.of(fixes.of(kind, gap)))
                 .fixedBy(kind.equals(DIRTY_CHECK) ? FixKind.HOLD_ROW : FixKind.OTHER);
         findings.add(
                 findings.add(findings.allowances(member), problem.in(member.in().file()))

@@ -33,6 +33,13 @@ import java.util.stream.Stream;
  */
 final class ClaimResultCheck {
 
+    private static final String CLAIM_ALL =
+            "Select the keys with FOR UPDATE SKIP LOCKED, claim them, and throw unless the update count equals their number."
+                    + " Then read the jobs again by those keys, in the same transaction, and return those."
+                    + " With JPA, put @Modifying(flushAutomatically = true, clearAutomatically = true) on the update.";
+    private static final String RETURN_CHANGED =
+            "the claim return only the rows that it changes, as with WHERE ... RETURNING. Or store a new UUID.randomUUID() in the claim, and select by it.";
+
     private final MethodState body;
     private final Method method;
     private final MethodSummaries summaries;
@@ -112,7 +119,7 @@ final class ClaimResultCheck {
                     Rule.UnfencedClaim,
                     query.get(),
                     "This query may return a row that the claim did not change, so two workers can get the same epoch.",
-                    "Let the claim return only the rows that it changes, as with WHERE ... RETURNING. Or store a new UUID.randomUUID() in the claim, and select by it."
+                    (claims.stream().anyMatch(this::takesSeveral) ? CLAIM_ALL + " Or let " : "Let ") + RETURN_CHANGED
                             + " Or claim one row by its key, and read it by the same key if the update count is 1.");
             return;
         }
@@ -168,8 +175,16 @@ final class ClaimResultCheck {
                     call.span(),
                     method.name()
                             + " goes on as the holder even if this claim changed no row, so the loser works under the winner's epoch.",
-                    "Test the update count, and return no epoch if it is 0.");
+                    takesSeveral(claim)
+                            ? CLAIM_ALL + " Or let " + RETURN_CHANGED
+                            : "Test the update count, and return no epoch if it is 0.");
         }
+    }
+
+    /** A count above 0 does not tell which rows such a claim has changed. */
+    private boolean takesSeveral(ClaimSteps.Claim claim) {
+        return claim.keys().isList()
+                || (claim.keys().values().isEmpty() && KeyNames.isCollection(body.qualified(method.result())));
     }
 
     /** Trying the next candidate after a lost claim is correct, so only a count without consequences is a mistake. */

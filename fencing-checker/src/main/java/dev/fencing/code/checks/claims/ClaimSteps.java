@@ -257,7 +257,8 @@ final class ClaimSteps {
                                 bound.apply(claim.keys()),
                                 claim.output(),
                                 claim.inSession())));
-        Search<Boolean> ends = (statements, text, values) -> List.of(statements.endsClaim(text, values));
+        Search<Boolean> ends = (statements, text, values) -> List.of(statements.endsClaim(
+                use.language() == Operation.Language.ENTITIES ? queries.withLiterals(text) : text, values));
         in(use, context, ClaimStatements::acknowledgementsIn)
                 .forEach(keys -> found.acknowledgements()
                         .add(new Acknowledgement(

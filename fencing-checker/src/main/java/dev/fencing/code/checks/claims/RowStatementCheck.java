@@ -41,7 +41,8 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
      * Checks the statements of one change of an entity, and returns the first error, which the caller reports in its
      * own words.
      */
-    Optional<Gap> checkChange(Member member, Span at, List<RowStatement> statements, FileFindings findings) {
+    Optional<Gap> checkChange(
+            Member member, Span at, List<RowStatement> statements, JobEntityFixes fixes, FileFindings findings) {
         List<Gap> errors = new ArrayList<>();
         for (RowStatement statement : statements) {
             CheckResult result = check(member, at, statement);
@@ -49,7 +50,7 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
                 if (each.rule() == Rule.RevivedJob || each.rule() == Rule.EpochReset) {
                     findings.add(findings.allowances(member), each.withoutEdits());
                 } else {
-                    errors.add(statement.hint().orElseGet(() -> explained(statement, each)));
+                    errors.add(statement.hint().orElseGet(() -> explained(statement, each, fixes)));
                 }
             }
             result.sites().stream().filter(any -> errors.isEmpty()).forEach(findings::add);
@@ -100,12 +101,11 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
                         .forEach(each -> findings.add(findings.allowances(member), each.withoutEdits())));
     }
 
-    private static Gap explained(RowStatement statement, Finding error) {
+    private static Gap explained(RowStatement statement, Finding error, JobEntityFixes fixes) {
         return new Gap(
                 "with the lock at " + statement.lockedAt().describe() + " and the tests since then, it acts as \""
                         + statement.sql() + "\". " + error.message().replaceFirst("\\.$", ""),
-                error.remedy().map(each -> each + " ").orElse("")
-                        + "A condition may also be tested in Java, between the lock and the first change.",
+                fixes.of(error),
                 Optional.empty());
     }
 

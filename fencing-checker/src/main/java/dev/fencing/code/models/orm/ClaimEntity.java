@@ -10,7 +10,10 @@ import dev.fencing.rule.parse.AttributeOperands;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -38,6 +41,30 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
                 table.hasTicket());
     }
 
+    /** Returns the wording that gives a corrected query its attributes and enum constants back. */
+    Wording wording() {
+        Map<String, String> names =
+                new HashMap<>(EntityQueries.wording(table.name(), attributes()).attributes());
+        status().filter(each -> each.annotation("Enumerated").isPresent())
+                .ifPresent(status -> constants(status)
+                        .forEach(each -> names.put(
+                                column(table.statusColumn()) + "'" + each + "'", status.target() + "." + each)));
+        return Wording.ofEntity(table.name(), names);
+    }
+
+    private Optional<Attribute> status() {
+        ProgramIndex module = entities.module();
+        return module.fieldSignature(entity.className(), entities.attribute(entity, table.statusColumn()))
+                .map(field -> Attribute.of(module, field));
+    }
+
+    private List<String> constants(Attribute status) {
+        return entities.module().signature(status.target()).stream()
+                .flatMap(type -> type.type().fields().stream())
+                .map(Field::name)
+                .toList();
+    }
+
     /** Returns the attributes that are mapped to the claim table's epoch, status, lease, key and holder columns. */
     Stream<String> attributes() {
         return Stream.of(
@@ -61,14 +88,9 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
         }
         ProgramIndex module = entities.module();
         String name = entities.attribute(entity, table.statusColumn());
-        Optional<Attribute> status =
-                module.fieldSignature(entity.className(), name).map(field -> Attribute.of(module, field));
-        return status.flatMap(attribute -> attribute.annotation("Enumerated").map(stored -> {
+        return status().flatMap(attribute -> attribute.annotation("Enumerated").map(stored -> {
                     boolean byName = Attribute.constants(stored, "value").contains("STRING");
-                    List<String> constants = module.signature(attribute.target()).stream()
-                            .flatMap(type -> type.type().fields().stream())
-                            .map(Field::name)
-                            .toList();
+                    List<String> constants = constants(attribute);
                     Function<String, Optional<String>> literal = constant -> byName
                             ? Optional.of("'" + constant + "'")
                             : Optional.of(constants.indexOf(constant))

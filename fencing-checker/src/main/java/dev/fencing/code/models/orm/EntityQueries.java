@@ -152,7 +152,7 @@ public final class EntityQueries {
                     .filter(any -> !tables.containsKey(name))
                     .forEach(table -> claims.putIfAbsent(name, new ClaimEntity(entities, entity, table)));
         }
-        claims.forEach((name, claim) -> wordings.put(name, wording(claim.table().name(), claim.attributes())));
+        claims.forEach((name, claim) -> wordings.put(name, claim.wording()));
         Declarations declarations = new Declarations(
                 asTables, claims.values().stream().map(ClaimEntity::asTable).toList());
         return new EntityTables(tables, claims, epochs, wordings, declarations, sql.declaring(declarations));
@@ -162,7 +162,7 @@ public final class EntityQueries {
      * Returns the wording for findings about an entity. It keeps the letter case of the attributes, because JPQL is
      * case-sensitive.
      */
-    private static Wording wording(TableName table, Stream<String> attributes) {
+    static Wording wording(TableName table, Stream<String> attributes) {
         return Wording.ofEntity(
                 table,
                 attributes.collect(Collectors.toMap(EntityQueries::column, name -> name, (first, second) -> first)));
@@ -215,6 +215,11 @@ public final class EntityQueries {
                 UPDATE_OR_INSERT.matcher(query.text().text()).lookingAt() ? Stream.empty() : forFurtherTables.stream();
         return Stream.concat(Stream.of(forDeletes), further)
                 .flatMap(each -> Stream.ofNullable(each.tables().get(entity)));
+    }
+
+    /** Returns an update as the rules see it, with the stored value for each enum constant of a status. */
+    public ParsedSql withLiterals(ParsedSql update) {
+        return update.rewrittenAs(plain(update.text(), forUpdates));
     }
 
     /** Checks a JPQL or HQL query. Its findings name the table that an entity is mapped to, not the entity. */

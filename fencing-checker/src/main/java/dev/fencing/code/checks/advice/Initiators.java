@@ -1,0 +1,73 @@
+package dev.fencing.code.checks.advice;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.library.RequestHandlers;
+import dev.fencing.code.resolve.Member;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds out who runs a method, so that a fix can fit its callers. No verdict depends on the answer. */
+public final class Initiators {
+
+    /** Starts the fix for code that only requests run. */
+    public static final String ONLY_REQUESTS = "Only web requests reach this code, and they have no claim. ";
+
+    /** Where a chain of callers begins. */
+    public enum Kind {
+        /** Code that holds a claim. */
+        WORKER,
+        REQUEST,
+        /** Any other job, or a method without a known caller. */
+        OTHER
+    }
+
+    private final CallGraph graph;
+    private final Map<Member, Set<Kind>> known = new HashMap<>();
+
+    private Initiators(CallGraph graph) {
+        this.graph = graph;
+    }
+
+    public static Initiators of(CallGraph graph) {
+        return graph.module().shared(Initiators.class, "", () -> new Initiators(graph));
+    }
+
+    public Set<Kind> of(Member member) {
+        return known.computeIfAbsent(member, this::find);
+    }
+
+    public boolean areOnly(Kind kind, Member member) {
+        return of(member).equals(Set.of(kind));
+    }
+
+    /** A request that starts a job is not what runs the job's code, so the search ends at job code. */
+    private Set<Kind> find(Member start) {
+        JobCode jobs = JobCode.of(graph.module());
+        Set<Kind> found = EnumSet.noneOf(Kind.class);
+        Worklist<Member> pending = Worklist.of(List.of(start));
+        for (Member member : pending) {
+            // A mapper's @Delete has the name of a handler's annotation, but its method has no body.
+            boolean isHandler =
+                    member.hasBody() && graph.methodAnnotations(member).anyMatch(RequestHandlers::isHandler);
+            if (jobs.of(member).isPresent()) {
+                found.add(jobs.hasClaim(member) ? Kind.WORKER : Kind.OTHER);
+                continue;
+            } else if (isHandler || graph.callers(member).isEmpty()) {
+                found.add(isHandler ? Kind.REQUEST : Kind.OTHER);
+            }
+            for (CallGraph.Site site : graph.callers(member)) {
+                if (JobCode.covers(graph, site.caller(), site.call())) {
+                    found.add(jobs.holdsClaimAt(site.caller(), site.call()) ? Kind.WORKER : Kind.OTHER);
+                } else {
+                    pending.add(site.caller());
+                }
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.fencing.rule.message;
+
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.TableOptions;
+import dev.fencing.table.Wording;
+import dev.fencing.write.Write;
+import java.util.Optional;
+
+/**
+ * The two fixes for a statement that changes a job without comparing its epoch. The SQL does not show whether a worker
+ * or an operator runs it, so its finding offers both, and the Java analysis keeps the one that fits the callers.
+ *
+ * @param ofWorker the usual fix
+ * @param ofOperator the annotation, and the steps that go with it
+ */
+public record CallerFixes(String ofWorker, String ofOperator) {
+
+    private static final String WITHOUT_WORKER = "-- Or, if no worker runs it, annotate its method with ";
+
+    /** Returns the fixes of a finding, if it offers both. */
+    public static Optional<CallerFixes> of(Finding finding) {
+        return finding.remedy()
+                .filter(fix -> finding.fixKind() == FixKind.DEPENDS_ON_CALLER && fix.contains(WITHOUT_WORKER))
+                .map(fix -> {
+                    int at = fix.lastIndexOf(WITHOUT_WORKER);
+                    return new CallerFixes(
+                            fix.substring(0, at).stripTrailing(),
+                            fix.substring(at + WITHOUT_WORKER.length()).split("\n", 2)[0]);
+                });
+    }
+
+    /**
+     * Adds the fixes for code without a claim.
+     *
+     * @param ending the assignment that ends a claim, unless the annotation is enough
+     */
+    public static Diagnostic offered(
+            Diagnostic ofWorker, ClaimTable table, Write write, Optional<String> ending, Wording wording) {
+        Advice other = Advice.of(WITHOUT_WORKER)
+                .appendCode(language -> language.nonJobWriter(wording.table(table.name()), false))
+                .append(ending.map(assignment -> ", and also set " + assignment
+                                + ", which stops a running worker. To leave running jobs alone, only add: AND ("
+                                + ClaimMessages.unheld(table, wording) + ")")
+                        .orElse("."));
+        boolean mayReap = table.hasStatus()
+                && table.hasLease()
+                && ClaimWrites.mayRelease(table, write)
+                && !ClaimWrites.isByNonHolder(table, write);
+        return ofWorker.withAlternative(other.append(
+                        mayReap
+                                ? "\n-- Or, in a reaper, only add: AND (" + ClaimMessages.free(table, write, wording)
+                                        + ")"
+                                : ""))
+                .fixedBy(FixKind.DEPENDS_ON_CALLER);
+    }
+
+    /** Returns the fix for code that resets the epoch, as a retry does to a count of attempts. */
+    public static String forReset(ClaimTable table, Wording wording) {
+        String epoch = wording.column(table.epochColumn());
+        String own = table.epochColumn().equals(TableOptions.CLAIM_EPOCH_COLUMN)
+                ? "claim_epoch"
+                : TableOptions.CLAIM_EPOCH_COLUMN;
+        return "An epoch must never go down. If " + epoch
+                + " has to be reset, as a count of attempts does, give the epoch a column of its own: ALTER TABLE "
+                + wording.table(table.name()) + " ADD COLUMN " + own
+                + " BIGINT NOT NULL DEFAULT 0. Declare that as the epochColumn, add 1 to it in each claim, and let the"
+                + " workers get and compare it instead. Otherwise, do not reset " + epoch + ".";
+    }
+}
