@@ -1,0 +1,3 @@
+package shop;
+
+public record Job(long id, long parcelId) {}
