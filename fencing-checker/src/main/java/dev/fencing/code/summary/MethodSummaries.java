@@ -162,10 +162,15 @@ public final class MethodSummaries {
                 && !callee.signals()
                 && implementations.stream()
                         .allMatch(each -> !rejection(each).equals(RejectionSummary.NONE) || hasEffect(each));
+        // A class's answer must be tested even if a lambda may implement the method too.
+        Stream<Callee> possible = Callee.COUNTS.contains(callee.result())
+                ? module.methods().namedBodies(callee).stream()
+                        .map(each -> module.methods().callee(each))
+                        .filter(each -> !each.equals(callee))
+                : implementations.stream();
         return callee.isFencedWrite() && !areSeen
                 ? declared
-                : implementations.stream()
-                        .map(this::rejection)
+                : possible.map(this::rejection)
                         .reduce(areSeen ? RejectionSummary.NONE : declared, RejectionSummary::join);
     }
 
