@@ -6,6 +6,7 @@ import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,11 +17,14 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the entries that release 0.7.0 and earlier ones wrote for what now has another rule or another place. */
+/** Finds the entries that earlier releases wrote for what now has another rule or another place. */
 final class Reclassified {
+
+    private static final Set<String> CLAIM_RULES = Set.of(Rule.UnfencedClaim.id(), Rule.UnfencedAcknowledgement.id());
 
     private final Map<BaselineEntry.Write, List<BaselineEntry>> byWrite;
     private final List<BaselineEntry> ofEpochs;
+    private final Map<String, List<BaselineEntry>> byFingerprint;
     private final ToIntFunction<BaselineEntry> unused;
     private final SourceView view;
 
@@ -33,6 +37,7 @@ final class Reclassified {
         this.byWrite = Stream.concat(ofRule(baseline, Rule.UnverifiableWrite), ofRule(baseline, Rule.UnfencedWrite))
                 .collect(Collectors.groupingBy(BaselineEntry::write));
         this.ofEpochs = ofRule(baseline, Rule.EpochNotFromClaim).toList();
+        this.byFingerprint = baseline.entries().stream().collect(Collectors.groupingBy(BaselineEntry::fingerprint));
         this.unused = unused;
     }
 
@@ -44,7 +49,60 @@ final class Reclassified {
 
     /** Returns the entries that accept an occurrence. Each can accept several. */
     List<BaselineEntry> entries(Occurrence found) {
-        return Stream.concat(ofStatement(found), ofForeignEpoch(found)).toList();
+        Stream<BaselineEntry> ofFormer = found.finding().finding().indirection().filter(Indirection::isFormer).stream()
+                .flatMap(this::ofFormerReports);
+        return Stream.of(ofStatement(found), ofOtherClaimRule(found), ofForeignEpoch(found), ofFormer)
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    /** Whether a statement grants a claim or ends one depends on how much of its statuses a release can read. */
+    private Stream<BaselineEntry> ofOtherClaimRule(Occurrence found) {
+        BaselineEntry today = found.entry();
+        List<BaselineEntry> entries = byFingerprint.getOrDefault(today.fingerprint(), List.of()).stream()
+                .filter(each -> !each.rule().equals(today.rule())
+                        && isAlike(each.rule(), today.rule())
+                        && each.write().equals(today.write())
+                        && (each.caller().equals(today.caller())
+                                || each.owner().job().equals(Owner.ANY_CALLER)))
+                .toList();
+        return atFreePlace(found, entries);
+    }
+
+    private static boolean isAlike(String rule, String other) {
+        return rule.equals(other) || (CLAIM_RULES.contains(rule) && CLAIM_RULES.contains(other));
+    }
+
+    /** The finding itself tells what release 0.9.0 reported in its place. */
+    private Stream<BaselineEntry> ofFormerReports(Indirection former) {
+        List<List<BaselineEntry>> byReport = former.setUps().stream()
+                .map(report -> ofFormerReport(report, former))
+                .toList();
+        if (former.role() == Indirection.Role.FORMER_WRITES && byReport.stream().anyMatch(List::isEmpty)) {
+            return Stream.empty();
+        }
+        // Pruning gives a finding its own rule only if the last entry is not that of a job.
+        return byReport.stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(each -> each.owner().isOfFinding()));
+    }
+
+    /** Returns the entries of a former report, if they accept it for all jobs that run the faulty code. */
+    private List<BaselineEntry> ofFormerReport(CallPaths.Write report, Indirection former) {
+        CallPaths.Place place = report.write();
+        List<BaselineEntry> entries = place.at().code().stream()
+                .flatMap(code ->
+                        byFingerprint.getOrDefault(Occurrences.hash(report.table(), code.hash()), List.of()).stream())
+                .filter(each -> isAlike(each.rule(), place.at().rule().id())
+                        && (place.member().isEmpty() || isIn(each, place.member())))
+                // A write may still be reported for one caller, and have its result ignored by another.
+                .filter(each -> former.role() == Indirection.Role.FORMER_WRITES || unused.applyAsInt(each) > 0)
+                .toList();
+        Set<String> owners = entries.stream().map(each -> each.owner().job()).collect(Collectors.toSet());
+        return owners.contains(Owner.ANY_CALLER)
+                        || (owners.contains(Owner.LISTED_JOBS) && owners.containsAll(former.links()))
+                ? entries
+                : List.of();
     }
 
     /**
@@ -56,9 +114,14 @@ final class Reclassified {
         List<BaselineEntry> entries = byWrite.getOrDefault(write, List.of()).stream()
                 .filter(each -> !each.rule().equals(Rule.UnfencedWrite.id())
                         || found.path().isPresent())
-                .filter(each -> unused.applyAsInt(each) > 0)
                 .toList();
-        Set<Occurrence.Position> places = accepted.computeIfAbsent(write, key -> new HashSet<>());
+        return atFreePlace(found, entries);
+    }
+
+    private Stream<BaselineEntry> atFreePlace(Occurrence found, List<BaselineEntry> candidates) {
+        List<BaselineEntry> entries =
+                candidates.stream().filter(each -> unused.applyAsInt(each) > 0).toList();
+        Set<Occurrence.Position> places = accepted.computeIfAbsent(found.entry().write(), key -> new HashSet<>());
         if (places.size() < entries.stream().mapToLong(unused::applyAsInt).sum()) {
             places.add(found.position());
         }

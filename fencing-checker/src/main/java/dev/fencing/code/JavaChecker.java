@@ -21,6 +21,8 @@ import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
 import dev.fencing.code.checks.sql.EpochOrigins;
+import dev.fencing.code.checks.sql.FormerPlaces;
+import dev.fencing.code.checks.sql.FormerWrappers;
 import dev.fencing.code.commit.CheckedWrites;
 import dev.fencing.code.commit.OtherModules;
 import dev.fencing.code.commit.TransactionModel;
@@ -342,7 +344,18 @@ public final class JavaChecker {
         return Results.map(
                 CodeSummaries.of(orm.graph())
                         .addTo(suppressions ? Suppressions.in(file).apply(result) : result, file),
-                each -> withJobs(withLimit(origins.addTo(each), file), file));
+                each -> withJobs(withFormer(withLimit(origins.addTo(each), file), file), file));
+    }
+
+    /** Adds what an earlier release reported in the place of a finding, for the baseline. */
+    private Finding withFormer(Finding finding, SourceFile file) {
+        return Optional.ofNullable(writes.get(file))
+                .filter(any -> !declarations.claims().isEmpty())
+                .flatMap(each -> each.at(new Span(finding.start(), finding.start())))
+                .map(code -> FormerPlaces.withJobs(
+                        new FormerWrappers(module).addTo(finding, code.member(), summaries),
+                        table -> pathCheck.jobs(code, table)))
+                .orElse(finding);
     }
 
     /** The rules for claim tables learn only that a proof has failed, and not why. */

@@ -296,6 +296,11 @@ public record Finding(
         return with(copy -> copy.statement = Optional.of(other));
     }
 
+    /** Returns a copy that a baseline recognises by its code alone. For internal use. */
+    public Finding withoutStatement() {
+        return with(copy -> copy.statement = Optional.empty());
+    }
+
     /**
      * Returns a copy whose statement digest also includes the statement of {@code other}. A baseline entry for the copy
      * stops matching if either statement changes.

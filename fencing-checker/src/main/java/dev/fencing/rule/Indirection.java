@@ -42,6 +42,13 @@ public record Indirection(Role role, Set<String> links, String explanation, List
          * presenting code or its callees are known to.
          */
         FOREIGN_EPOCH,
+        /**
+         * A fault for which release 0.9.0 reported each of the set-ups, which are the writes behind it. The links name
+         * the jobs that run the faulty code.
+         */
+        FORMER_WRITES,
+        /** The same for a fault that it reported at any one of the set-ups. */
+        FORMER_PLACE,
         /** An epoch that is put into an object of another module, of which javac cannot see whether it is presented. */
         UNSEEN_USE
     }
@@ -71,6 +78,12 @@ public record Indirection(Role role, Set<String> links, String explanation, List
                                 place.at().table().orElse(""), place, sql, List.of(place), List.of())));
     }
 
+    /** Returns the value for a finding in whose place an earlier release made other reports, if there are some. */
+    public static Optional<Indirection> ofFormer(Role role, Stream<CallPaths.Write> reports) {
+        return Optional.of(new Indirection(role, Set.of(), "", reports.toList()))
+                .filter(each -> !each.setUps().isEmpty());
+    }
+
     public static Indirection ofLink(String link) {
         return new Indirection(Role.LINK, Set.of(link), "");
     }
@@ -83,6 +96,10 @@ public record Indirection(Role role, Set<String> links, String explanation, List
 
     public Indirection followed() {
         return new Indirection(Role.FOLLOWED_LINK, links, explanation);
+    }
+
+    public boolean isFormer() {
+        return role == Role.FORMER_WRITES || role == Role.FORMER_PLACE;
     }
 
     public boolean isWrite() {

@@ -29,7 +29,7 @@ public final class AcceptedFindings {
         return (reported.finding().code().flatMap(CodeSummary::jobs).isPresent()
                         && reported.finding()
                                 .indirection()
-                                .filter(each -> each.role() != Indirection.Role.FOREIGN_EPOCH)
+                                .filter(each -> each.role() != Indirection.Role.FOREIGN_EPOCH && !each.isFormer())
                                 .isEmpty())
                 || reported.finding()
                         .paths()

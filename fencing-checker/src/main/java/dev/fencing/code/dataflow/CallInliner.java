@@ -115,8 +115,7 @@ final class CallInliner {
                                 || copiesClaim(call, callee, values)
                                 || (body.place().claims() && evaluator.objects().carries(callee.result()))));
         if (isIrrelevant) {
-            if (method.isEmpty()
-                    || !new WrapperHelpers(body.module()).isFollowed(new Member(in.orElseThrow(), method.get()))) {
+            if (method.isEmpty() || !WrapperHelpers.isFollowed(body, new Member(in.orElseThrow(), method.get()))) {
                 return Optional.empty();
             }
             wrappers(values.stream()).forEach(Wrapper::passHelper);
@@ -169,6 +168,7 @@ final class CallInliner {
         Value result = joined.get();
         evaluated = true;
         instead.ifPresent(at -> wrappers(Stream.concat(values.stream(), Stream.of(result)))
+                .filter(any -> WrapperHelpers.isFollowed(body, new Member(in.get(), method.get())))
                 .forEach(each -> each.moveTo(callee.name(), at)));
         if (result instanceof Value.DeclaredText) {
             return Optional.of(result);
@@ -181,7 +181,7 @@ final class CallInliner {
             return Optional.of(result);
         }
         if (result instanceof Value.Wrapped wrapped
-                && new WrapperHelpers(body.module()).isFollowed(new Member(in.get(), method.get()))) {
+                && WrapperHelpers.isFollowed(body, new Member(in.get(), method.get()))) {
             wrapped.wrapper().passHelper();
             return Optional.of(result);
         }

@@ -27,6 +27,13 @@ public record Invocation(MethodState body, List<Value> results) {
         return of(module, place, parameters(module, place));
     }
 
+    /** Evaluates a method without following wrappers through helpers. */
+    public static Invocation withoutWrapperHelpers(ProgramIndex module, EnclosingMember place) {
+        MethodState body = new MethodState(module, place);
+        body.evaluation().stopFollowingWrappers();
+        return of(body, new FieldValues(module), parameters(module, place));
+    }
+
     static Invocation of(ProgramIndex module, EnclosingMember place, List<Value> arguments) {
         return of(new MethodState(module, place), new FieldValues(module), arguments);
     }

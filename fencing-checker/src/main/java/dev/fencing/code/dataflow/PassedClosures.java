@@ -59,12 +59,24 @@ record PassedClosures(MethodState body, ExpressionEvaluator evaluator) {
                 || !arguments.stream()
                         .allMatch(each -> each instanceof Value.Plain
                                 || each instanceof Value.Prepared
-                                || each instanceof Value.Wrapped
+                                || (each instanceof Value.Wrapped && isWrapperHelper())
                                 || Sequences.isRow(each))) {
             closure.repeatedly(Optional.empty());
             return Optional.empty();
         }
+        for (Value argument : arguments) {
+            if (argument instanceof Value.Wrapped wrapped) {
+                wrapped.wrapper().passHelper();
+            }
+        }
         return Optional.of(closure.once(arguments)).filter(result -> Sequences.isRow(result) || hasObject(arguments));
+    }
+
+    private boolean isWrapperHelper() {
+        return body.place()
+                .member()
+                .filter(each -> WrapperHelpers.isFollowed(body, each))
+                .isPresent();
     }
 
     private Captured capture(Expression closure) {

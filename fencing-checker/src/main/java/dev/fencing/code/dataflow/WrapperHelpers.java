@@ -31,7 +31,11 @@ record WrapperHelpers(ProgramIndex module) {
 
     private record Active(Set<Member> helpers) {}
 
-    boolean isFollowed(Member helper) {
+    static boolean isFollowed(MethodState body, Member helper) {
+        return body.evaluation().followsWrappers() && new WrapperHelpers(body.module()).isFollowed(helper);
+    }
+
+    private boolean isFollowed(Member helper) {
         return executesGiven(helper)
                 || (hasClaimTables() && isWrapper(new TypeScope(module, helper).result(helper.method())))
                 || (helper.method().isVoid() && takesWrapper(helper));
@@ -41,7 +45,7 @@ record WrapperHelpers(ProgramIndex module) {
     void complete(MethodState body) {
         Member helper = body.place()
                 .member()
-                .filter(each -> !body.isInlined() && executesGiven(each))
+                .filter(each -> !body.isInlined() && body.evaluation().followsWrappers() && executesGiven(each))
                 .orElse(null);
         // Evaluating a caller may ask for a summary of the helper.
         Set<Member> active = module.shared(Active.class, "", () -> new Active(new HashSet<>()))

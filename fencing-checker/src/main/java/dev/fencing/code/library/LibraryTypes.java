@@ -162,6 +162,11 @@ public final class LibraryTypes {
         return MyBatisPlus.isWrapper(type);
     }
 
+    /** Whether a source file names the library that has such types. */
+    public static boolean mayUseConditionWrappers(String source) {
+        return source.contains("com.baomidou.mybatisplus.");
+    }
+
     /** Whether a method of this name returns one generated record or, if {@code many} is set, several. */
     public static boolean returnsRecords(String method, boolean many) {
         return Jooq.onContext(method).contains(many ? new Operation.ReturnsRecords() : new Operation.ReturnsRecord());

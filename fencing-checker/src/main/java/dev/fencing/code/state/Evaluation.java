@@ -27,6 +27,7 @@ public final class Evaluation {
     private final Map<List<?>, Optional<Value>> activeCalls = new HashMap<>();
     private final boolean proves;
     private final boolean seeksNames;
+    private boolean followsWrappers = true;
     private long remaining;
     private long outermostCallStart;
     private int depth;
@@ -47,6 +48,15 @@ public final class Evaluation {
     /** Whether the member is evaluated a second time, because the first gave a table name that is not known. */
     public boolean seeksNames() {
         return seeksNames;
+    }
+
+    /** Whether wrappers are followed through helpers. Releases up to 0.9.0 did not, and baselines depend on that. */
+    public boolean followsWrappers() {
+        return followsWrappers;
+    }
+
+    public void stopFollowingWrappers() {
+        followsWrappers = false;
     }
 
     Memory memory() {

@@ -2,11 +2,14 @@ package dev.fencing.code.state;
 
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.text.TextExpression;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A finding about Java code rather than SQL. If it has a {@code query}, it applies only if that may read a protected
@@ -19,7 +22,19 @@ public record Problem(
         String message,
         Optional<String> remedy,
         Optional<TextExpression> query,
-        FixKind fixKind) {
+        FixKind fixKind,
+        Optional<Indirection> former) {
+
+    public Problem(
+            Rule rule,
+            Span at,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            Optional<TextExpression> query,
+            FixKind fixKind) {
+        this(rule, at, table, message, remedy, query, fixKind, Optional.empty());
+    }
 
     public Problem(Rule rule, Span at, Optional<String> table, String message, Optional<String> remedy) {
         this(rule, at, table, message, remedy, Optional.empty(), FixKind.OTHER);
@@ -39,10 +54,25 @@ public record Problem(
     }
 
     public Problem fixedBy(FixKind kind) {
-        return new Problem(rule, at, table, message, remedy, query, kind);
+        return new Problem(rule, at, table, message, remedy, query, kind, former);
+    }
+
+    /** Returns a copy that the baseline's entries for any one of these earlier reports accept. */
+    public Problem formerly(Stream<CallPaths.Write> reports) {
+        return new Problem(
+                rule,
+                at,
+                table,
+                message,
+                remedy,
+                query,
+                fixKind,
+                Indirection.ofFormer(Indirection.Role.FORMER_PLACE, reports));
     }
 
     public Finding in(SourceFile file) {
-        return new Finding(rule, file.path(), at.start(), at.end(), table, message, remedy).fixedBy(fixKind);
+        return new Finding(rule, file.path(), at.start(), at.end(), table, message, remedy)
+                .fixedBy(fixKind)
+                .through(former);
     }
 }

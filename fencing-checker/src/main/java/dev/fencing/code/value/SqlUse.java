@@ -85,7 +85,7 @@ public final class SqlUse {
         RETURNED,
         /** It was rendered from the calls of a query builder. */
         BUILT,
-        /** It was built across methods. Baselines know such a statement by its call, and not by its text. */
+        /** It was built across methods. Baselines know such a statement by what its own method shows. */
         OF_HELPER,
 
         /** Its bind values may change before it is executed. */

@@ -78,7 +78,7 @@ public final class Wrapper implements Mutable {
         escaped = true;
     }
 
-    /** Notes that a helper is evaluated only for this wrapper's sake. */
+    /** Notes that it has been followed through a helper or its callback. */
     public void passHelper() {
         isOfHelper = true;
     }
@@ -94,6 +94,7 @@ public final class Wrapper implements Mutable {
                 part.definite().from(helper, call),
                 part.otherwise().map(each -> each.from(helper, call)));
         at = call;
+        passHelper();
         assignments.replaceAll(moved);
         groups.forEach(group -> group.replaceAll(moved));
         suffix = hasSuffix() ? suffix.from(helper, call) : suffix;

@@ -64,7 +64,7 @@ public record IndirectCheck(IndirectWrites writes) {
 
     private boolean isFollowed(Optional<Indirection> indirection) {
         return indirection
-                .filter(each -> !each.isWrite() && writes.follows(each))
+                .filter(each -> !each.isWrite() && !each.isFormer() && writes.follows(each))
                 .isPresent();
     }
 

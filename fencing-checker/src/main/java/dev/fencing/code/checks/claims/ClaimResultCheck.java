@@ -1,11 +1,14 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.checks.sql.FormerPlaces;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.BodyCalls;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
@@ -97,6 +100,21 @@ final class ClaimResultCheck {
         }
     }
 
+    /** Release 0.9.0 could not follow the epoch that JdbcClient reads, and rejected it where it is used. */
+    private void reportQuery(Span query, String message, String fix) {
+        BodySyntax syntax = body.types().syntax();
+        body.problems()
+                .add(new Problem(Rule.UnfencedClaim, query, message, fix)
+                        .formerly(syntax.calls().stream()
+                                .filter(call -> call.span().contains(query))
+                                .flatMap(syntax::withUses)
+                                .map(use -> new FormerPlaces(body.module())
+                                        .ofCode(
+                                                Rule.EpochNotFromClaim,
+                                                body.types().member(),
+                                                use.span()))));
+    }
+
     private void checkWon(List<ClaimPath> results) {
         Comparator<Span> order = Comparator.comparingInt(Span::start);
         Optional<Span> query = results.stream()
@@ -106,8 +124,7 @@ final class ClaimResultCheck {
         if (reads.stream()
                 .anyMatch(read -> read.query().kind() == EpochQuery.Kind.SESSION
                         && query.equals(Optional.of(read.call().span())))) {
-            body.report(
-                    Rule.UnfencedClaim,
+            reportQuery(
                     query.orElseThrow(),
                     "The value that the session remembers is not known to be the epoch that the claim has stored in this row.",
                     "Claim one row, store its epoch as LAST_INSERT_ID("
@@ -115,8 +132,7 @@ final class ClaimResultCheck {
                             + " + 1) or from a sequence, and read that value at once. Or read the epoch by the row's key, in the claim's transaction.");
             return;
         } else if (query.isPresent()) {
-            body.report(
-                    Rule.UnfencedClaim,
+            reportQuery(
                     query.get(),
                     "This query may return a row that the claim did not change, so two workers can get the same epoch.",
                     (claims.stream().anyMatch(this::takesSeveral) ? CLAIM_ALL + " Or let " : "Let ") + RETURN_CHANGED

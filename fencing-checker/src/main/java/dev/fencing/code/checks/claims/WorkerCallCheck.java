@@ -5,6 +5,7 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.sql.FormerPlaces;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
@@ -12,6 +13,7 @@ import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.PassedConstants;
@@ -20,6 +22,9 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.table.ClaimTable;
@@ -76,20 +81,41 @@ public final class WorkerCallCheck {
             for (Call call : calls().getOrDefault(member, List.of())) {
                 String what = " calls " + call.link().callee().method().name() + ", which changes " + call.table()
                         + " as a @NonJobWriter. ";
-                findings.add(
-                        member,
+                Problem problem = new Problem(
                         Rule.UnfencedAcknowledgement,
                         call.link().call().span(),
-                        call.table(),
+                        Optional.of(call.table().toString()),
                         call.isWatchdog()
                                 ? "This background task" + what
                                         + "The job may have a new holder since the task has selected it."
                                 : "This worker" + what + "A stale worker would change its successor's row.",
-                        call.isWatchdog()
-                                ? "Give the task a statement of its own that requires an expired lease. If it means to end any claim, put @NonJobWriter on this method."
-                                : "Give the worker a statement of its own that compares the claim's epoch, and test its count.");
+                        Optional.of(
+                                call.isWatchdog()
+                                        ? "Give the task a statement of its own that requires an expired lease. If it means to end any claim, put @NonJobWriter on this method."
+                                        : "Give the worker a statement of its own that compares the claim's epoch, and test its count."));
+                findings.add(
+                        findings.allowances(member),
+                        problem.in(file)
+                                .through(Indirection.ofFormer(Indirection.Role.FORMER_WRITES, statements(call))));
             }
         }
+    }
+
+    /** Release 0.9.0 allowed a {@code @NonJobWriter} no upsert, and reported that statement instead of the call. */
+    private Stream<CallPaths.Write> statements(Call call) {
+        FormerPlaces former = new FormerPlaces(graph.module());
+        ClaimSteps.Search<Boolean> changes =
+                (statements, text, context) -> List.of(statements.changesHeldRows(text, context));
+        return Budget.separately(() -> former.withCallees(call.link().callee())
+                        .flatMap(member -> uses(member, changes)
+                                .map(use -> former.ofStatement(
+                                        Rule.UnfencedAcknowledgement,
+                                        member,
+                                        use,
+                                        call.table().toString())))
+                        .toList())
+                .stream()
+                .flatMap(List::stream);
     }
 
     private Map<Member, List<Call>> calls() {
@@ -194,25 +220,26 @@ public final class WorkerCallCheck {
     }
 
     private boolean has(Member member, ClaimSteps.Search<Boolean> search) {
-        Callee callee = graph.module().methods().callee(member);
         if (entities.allIn(member)
                 .flatMap(each -> each.found().stream())
                 .flatMap(each -> steps.in(each, search))
                 .anyMatch(changes -> changes)) {
             return true;
         }
-        return Budget.separately(() -> Stream.concat(
-                                declared.uses(callee).stream()
-                                        .flatMap(use -> steps.in(
-                                                use,
-                                                PassedConstants.of(graph.module())
-                                                        .contextOf(member, use),
-                                                search)),
-                                summaries.body(callee).stream()
-                                        .flatMap(body -> body.uses().stream()
-                                                .flatMap(use -> steps.in(
-                                                        use, ClaimContext.of(body, use, WriteContext.NONE), search))))
-                        .anyMatch(changes -> changes))
+        return Budget.separately(() -> uses(member, search).findAny().isPresent())
                 .orElse(true);
+    }
+
+    private Stream<SqlUse> uses(Member member, ClaimSteps.Search<Boolean> search) {
+        Callee callee = graph.module().methods().callee(member);
+        return Stream.concat(
+                declared.uses(callee).stream()
+                        .filter(use -> steps.in(
+                                        use, PassedConstants.of(graph.module()).contextOf(member, use), search)
+                                .anyMatch(found -> found)),
+                summaries.body(callee).stream()
+                        .flatMap(body -> body.uses().stream()
+                                .filter(use -> steps.in(use, ClaimContext.of(body, use, WriteContext.NONE), search)
+                                        .anyMatch(found -> found))));
     }
 }

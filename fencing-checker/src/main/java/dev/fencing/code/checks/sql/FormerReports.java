@@ -66,7 +66,7 @@ record FormerReports(ProgramIndex module) {
     }
 
     /** Returns a member with all that it reaches, apart from the claims. */
-    private Stream<Member> withCallees(Member start) {
+    Stream<Member> withCallees(Member start) {
         Predicate<Member> isFollowed = each -> !each.isCompiled() && !new EpochResults(module).isClaimMethod(each);
         Set<Member> reached =
                 Worklist.closure(Stream.of(start).filter(isFollowed).toList(), next -> {

@@ -149,9 +149,10 @@ public record SqlCheck(
             } else if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use));
             }
-            if ((use.generated().isPresent() || use.is(SqlUse.Trait.OF_HELPER))
-                    && placed.statement().isPresent()) {
+            if (use.generated().isPresent() && placed.statement().isPresent()) {
                 placed = placed.about(placed.statement().get().withoutText());
+            } else if (use.is(SqlUse.Trait.OF_HELPER) && placed.statement().isPresent()) {
+                placed = new FormerWrappers(module).addTo(placed, body, use);
             }
             if (!placed.edits().isEmpty() && Expansion.of(use.text()).size() > 1) {
                 // An edit for one value of the string may miss or break the others.

@@ -86,6 +86,15 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
         if (WORD.matcher(query.text()).results().noneMatch(word -> word.group().equalsIgnoreCase(entity.name()))) {
             return query;
         }
+        return withLiterals(query, true);
+    }
+
+    /** Replaces only the constants that are written with their enum, as releases up to 0.9.0 did. */
+    SqlText withQualifiedLiterals(SqlText query) {
+        return withLiterals(query, false);
+    }
+
+    private SqlText withLiterals(SqlText query, boolean readsShort) {
         ProgramIndex module = entities.module();
         String name = entities.attribute(entity, table.statusColumn());
         return status().flatMap(attribute -> attribute.annotation("Enumerated").map(stored -> {
@@ -97,7 +106,7 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
                                     .filter(ordinal -> ordinal >= 0
                                             && module.type(attribute.target()).isPresent())
                                     .map(String::valueOf);
-                    return withShortLiterals(query, name, constants, literal)
+                    return (readsShort ? withShortLiterals(query, name, constants, literal) : query)
                             .replace(
                                     Pattern.compile("(?<![\\w.:'])(?:\\w++[.$])*"
                                             + Pattern.quote(Names.simple(attribute.target())) + "\\.(\\w++)"),

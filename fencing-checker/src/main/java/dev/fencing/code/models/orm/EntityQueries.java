@@ -15,6 +15,7 @@ import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -232,7 +234,22 @@ public final class EntityQueries {
             found = found.and(Results.filter(
                     check(path, plain, place, further), each -> each.table().isPresent()));
         }
-        return found.and(indirect(path, plain, place));
+        return Results.map(
+                found.and(indirect(path, plain, place)), each -> withStoredDigest(each, query, plain, first));
+    }
+
+    /** Baselines know a query with its short enum literals as they are written. */
+    private static Finding withStoredDigest(Finding finding, ParsedSql query, ParsedSql plain, EntityTables mapping) {
+        return finding.statement()
+                .filter(digest -> !mapping.claims().isEmpty() && digest.equals(plain.digest()))
+                .map(digest -> {
+                    StatementDigest stored = query.rewrittenAs(
+                                    plain(query.text(), mapping, ClaimEntity::withQualifiedLiterals))
+                            .digest();
+                    return finding.about(new StatementDigest(
+                            stored.hash(), digest.complete(), stored.text(), digest.holes(), digest.whole()));
+                })
+                .orElse(finding);
     }
 
     private static CheckResult check(String path, ParsedSql plain, JavaPlace place, EntityTables mapping) {
@@ -280,6 +297,11 @@ public final class EntityQueries {
      * column {@code audit_writerepoch}, and a status constant such as {@code Status.DONE} becomes its stored value.
      */
     private static SqlText plain(SqlText query, EntityTables mapping) {
+        return plain(query, mapping, ClaimEntity::withStatusLiterals);
+    }
+
+    private static SqlText plain(
+            SqlText query, EntityTables mapping, BiFunction<ClaimEntity, SqlText, SqlText> withLiterals) {
         // The pattern is slow, and every string of unknown language comes here.
         SqlText plain = hasVersioned(query.text()) ? query.replace(VERSIONED, "") : query;
         for (String epoch : Stream.concat(
@@ -293,7 +315,7 @@ public final class EntityQueries {
             }
         }
         for (ClaimEntity claim : mapping.claims().values()) {
-            plain = claim.withStatusLiterals(plain);
+            plain = withLiterals.apply(claim, plain);
         }
         return plain;
     }

@@ -1,0 +1,88 @@
+package dev.fencing.code.checks.sql;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.text.Expansion;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes what release 0.9.0 reported in the place of a finding, so that its baselines still accept the write. */
+public record FormerPlaces(ProgramIndex module) {
+
+    /** Returns a report about the code at a range, which names no table. */
+    public CallPaths.Write ofCode(Rule rule, Member member, Span at) {
+        return of(rule, member, at, "", Optional.empty(), CodeSummaries.name(member));
+    }
+
+    /** Returns a report about a statement. That of a constant was made at its declaration, so it names no member. */
+    public CallPaths.Write ofStatement(Rule rule, Member member, SqlUse use, String table) {
+        boolean isInPlace = Expansion.of(use.text()).stream()
+                .allMatch(text -> text.constants().isEmpty());
+        return of(
+                rule,
+                member,
+                use.at(),
+                table,
+                digests(use).distinct().reduce(StatementDigest::and),
+                isInPlace ? CodeSummaries.name(member) : "");
+    }
+
+    CallPaths.Write of(Rule rule, Member member, Span at, String table, Optional<StatementDigest> sql, String writer) {
+        SourceFile file = member.in().file();
+        Finding old = new Problem(rule, at, Optional.empty(), "", Optional.empty()).in(file);
+        CallPaths.Place place = new CallPaths.Place(
+                member.className(),
+                writer,
+                file.text(),
+                CodeSummaries.of(CallGraph.of(module))
+                        .summarised(sql.map(old::about).orElse(old), file));
+        return new CallPaths.Write(table, place, Optional.empty(), List.of(place), List.of());
+    }
+
+    Stream<StatementDigest> digests(SqlUse use) {
+        return Expansion.of(use.text()).stream()
+                .map(text -> module.sql().parse(text.atUse()).digest());
+    }
+
+    /** Returns a member with all that it reaches, apart from the claims. */
+    public Stream<Member> withCallees(Member start) {
+        return new FormerReports(module).withCallees(start);
+    }
+
+    /**
+     * Adds the jobs that the former entries must name, so that they accept no further job.
+     *
+     * @param jobs gives the paths from the jobs that run the finding's code, for a table
+     */
+    public static Finding withJobs(Finding finding, Function<String, List<CallPaths.Entry>> jobs) {
+        return finding.indirection()
+                .filter(Indirection::isFormer)
+                .map(former -> new Indirection(
+                        former.role(),
+                        former.setUps().stream()
+                                .map(CallPaths.Write::table)
+                                .distinct()
+                                .flatMap(table -> jobs.apply(table).stream())
+                                .flatMap(path -> path.jobs().stream())
+                                .map(CallPaths.Job::name)
+                                .collect(Collectors.toSet()),
+                        "",
+                        former.setUps()))
+                .map(former -> finding.through(Optional.of(former)))
+                .orElse(finding);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.fencing.code.checks.sql;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.dataflow.Invocation;
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.text.Expansion;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a build green that has accepted a write whose MyBatis-Plus wrapper passes through a helper. Releases up to
+ * 0.9.0 saw only a part of such a statement, or none of it, and reported it as unfenced.
+ */
+public record FormerWrappers(ProgramIndex module) {
+
+    /** The rules about a caller of a write, which apply only once its statement is understood. */
+    private static final Set<Rule> OF_CALLERS =
+            Set.of(Rule.FencedResultIgnored, Rule.FencedOutSwallowed, Rule.EpochNotFromClaim);
+
+    /** Returns a finding about a wrapper's statement with the digest by which baselines know it. */
+    Finding addTo(Finding finding, MethodState body, SqlUse use) {
+        Finding known = statement(body.place(), use.at()).map(finding::about).orElseGet(finding::withoutStatement);
+        if (finding.rule() == Rule.UnfencedAcknowledgement) {
+            return known;
+        }
+        return through(known, write(body, use, finding.table().orElse("")).stream());
+    }
+
+    /** Returns a finding about a caller with the writes that were reported in its place. */
+    public Finding addTo(Finding finding, Member member, MethodSummaries summaries) {
+        if (!OF_CALLERS.contains(finding.rule())
+                || finding.indirection().filter(Indirection::isFormer).isPresent()
+                || !usesWrappers()) {
+            return finding;
+        }
+        return Budget.separately(() -> reached(member, new Span(finding.start(), finding.end()), summaries))
+                .map(writes -> through(finding, writes.stream()))
+                .orElse(finding);
+    }
+
+    private static Finding through(Finding finding, Stream<CallPaths.Write> writes) {
+        return finding.through(
+                Indirection.ofFormer(Indirection.Role.FORMER_WRITES, writes).or(finding::indirection));
+    }
+
+    private boolean usesWrappers() {
+        return module.files().stream().anyMatch(file -> LibraryTypes.mayUseConditionWrappers(file.text()));
+    }
+
+    /** Returns the writes that the calls at a finding run. A catch clause stands for its try statement. */
+    private List<CallPaths.Write> reached(Member member, Span finding, MethodSummaries summaries) {
+        TypedBody body = CallGraph.of(module).body(member);
+        Span at = body.syntax()
+                .nodes(Statement.Try.class)
+                .filter(attempt ->
+                        attempt.catches().stream().anyMatch(each -> each.span().start() == finding.start()))
+                .map(attempt -> attempt.body().span())
+                .findFirst()
+                .orElse(finding);
+        Predicate<Span> isThere = call -> call.contains(at) || at.contains(call);
+        Stream<Member> callees = body.syntax().calls().stream()
+                .filter(call -> isThere.test(call.span()))
+                .flatMap(call -> body.targets(call).stream())
+                .flatMap(new FormerReports(module)::withCallees)
+                .distinct();
+        return Stream.concat(
+                        writes(member, isThere, summaries),
+                        callees.flatMap(each -> writes(each, any -> true, summaries)))
+                .toList();
+    }
+
+    private Stream<CallPaths.Write> writes(Member member, Predicate<Span> isWanted, MethodSummaries summaries) {
+        return summaries.body(module.methods().callee(member)).stream()
+                .flatMap(body -> body.uses().stream()
+                        .filter(use -> use.is(SqlUse.Trait.OF_HELPER)
+                                && member.method().span().contains(use.at())
+                                && isWanted.test(use.at()))
+                        .flatMap(use -> claimTable(use).flatMap(table -> write(body, use, table)).stream()));
+    }
+
+    private Optional<String> claimTable(SqlUse use) {
+        return Expansion.strings(use.text())
+                .findFirst()
+                .flatMap(sql -> Stream.of(sql.split("\\s+"))
+                        .flatMap(word -> EpochTypes.of(module).tables().stream()
+                                .map(ClaimTable::name)
+                                .filter(Names.table(word)::matches))
+                        .findFirst())
+                .map(Object::toString);
+    }
+
+    /** Returns a write as it was reported: in the method that executes it, which may be a helper of this one. */
+    private Optional<CallPaths.Write> write(MethodState body, SqlUse use, String table) {
+        return CallGraph.of(module).members(body.file()).stream()
+                .filter(each -> each.field().isEmpty() && each.method().span().contains(use.at()))
+                .reduce((outer, inner) -> inner)
+                .map(member -> {
+                    EnclosingMember place = body.place().member().equals(Optional.of(member))
+                            ? body.place()
+                            : Invocation.of(module, member.in(), member.method())
+                                    .body()
+                                    .place();
+                    return new FormerPlaces(module)
+                            .of(
+                                    Rule.UnfencedAcknowledgement,
+                                    member,
+                                    use.at(),
+                                    table,
+                                    statement(place, use.at()),
+                                    CodeSummaries.name(member));
+                });
+    }
+
+    /** Returns what a method shows of the statement of a call if no wrapper is followed through a helper. */
+    private Optional<StatementDigest> statement(EnclosingMember place, Span call) {
+        return place.method()
+                .flatMap(any ->
+                        Budget.separately(() -> Invocation.withoutWrapperHelpers(module, place).body().uses().stream()
+                                .filter(use -> use.at().equals(call) && use.is(SqlUse.Trait.BUILT))
+                                .flatMap(new FormerPlaces(module)::digests)
+                                .distinct()
+                                .toList()))
+                .flatMap(all -> all.stream().reduce(StatementDigest::and));
+    }
+}
