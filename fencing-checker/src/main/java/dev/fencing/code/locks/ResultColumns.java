@@ -275,7 +275,7 @@ final class ResultColumns {
         }
         // Without a class, queryForList(sql, …) keeps the rows as they are, and query() leaves them to the next call.
         return Optional.of(part)
-                .filter(any -> type.isPresent() || call.arguments().isEmpty()
+                .filter(any -> (type.isPresent() || call.arguments().isEmpty())
                         ? part instanceof Whole
                         : part instanceof Label && call.name().equals("queryForList"));
     }

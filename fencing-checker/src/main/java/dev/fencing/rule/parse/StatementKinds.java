@@ -1,5 +1,6 @@
 package dev.fencing.rule.parse;
 
+import dev.fencing.sql.Tokens;
 import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
@@ -8,6 +9,7 @@ import dev.fencing.sql.syntax.WithClause;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Determines what kind of statement a SQL string starts with, for the Java analysis. Leading comments are skipped. The
@@ -61,8 +63,12 @@ public final class StatementKinds {
         return returnsOnlyWrittenRows(sql) && sql.tokens().hasAny("RETURNING", "OUTPUT");
     }
 
-    public static boolean isInsert(ParsedSql sql) {
-        return sql.tokens().is(0, "INSERT");
+    /** Whether it may generate a key, or calls {@code LAST_INSERT_ID} with an argument. */
+    public static boolean setsLastInsertId(ParsedSql sql) {
+        Tokens tokens = sql.tokens();
+        return tokens.isAny(0, "INSERT", "REPLACE", "CALL")
+                || IntStream.range(0, tokens.size())
+                        .anyMatch(at -> tokens.is(at, "LAST_INSERT_ID") && !tokens.is(at + 2, ")"));
     }
 
     /**

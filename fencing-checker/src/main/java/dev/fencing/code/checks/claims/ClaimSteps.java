@@ -31,7 +31,6 @@ import dev.fencing.rule.check.ClaimStatements;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
@@ -44,7 +43,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -101,7 +99,6 @@ final class ClaimSteps {
     private final Declarations declarations;
     private final EntityQueries queries;
     private final MethodSummaries summaries;
-    private final Predicate<Callee> inserting;
     private final IdentityHashMap<MethodState, Steps> known = new IdentityHashMap<>();
 
     ClaimSteps(DeclaredSql declared, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
@@ -110,18 +107,10 @@ final class ClaimSteps {
         this.declarations = declarations;
         this.queries = queries;
         this.summaries = summaries;
-        this.inserting = summaries.reaching(callee -> inserts(declared.uses(callee))
-                || summaries.bodies(callee).stream().anyMatch(body -> inserts(body.uses())));
     }
 
-    /** Whether a call, or one of its callees, inserts into any table. */
-    boolean mayInsert(MethodState body, Expression call) {
-        return inserts(new ClaimValues(body).executedBy(call))
-                || callee(body, call).filter(inserting).isPresent();
-    }
-
-    private boolean inserts(List<SqlUse> uses) {
-        return uses.stream().flatMap(declared::texts).anyMatch(StatementKinds::isInsert);
+    SessionWrites sessionWrites() {
+        return new SessionWrites(declared, summaries);
     }
 
     boolean hasTables() {

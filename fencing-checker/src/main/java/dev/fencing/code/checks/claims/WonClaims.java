@@ -336,8 +336,8 @@ final class WonClaims {
                         .filter(call -> from.end() < call.span().end()
                                 && call.span().end() < to.end()
                                 && claimIn(call.span()).isEmpty())
-                        .noneMatch(call ->
-                                read.query().labels().contains("last_insert_id") && steps.mayInsert(body, call));
+                        .noneMatch(call -> read.query().labels().contains("last_insert_id")
+                                && steps.sessionWrites().areAt(body, call));
     }
 
     private boolean selectsWonKeys(ClaimSteps.Read read, ClaimPath path) {
