@@ -146,9 +146,10 @@ public record SurveyedJobTable(
         }
         if (!hasToken()) {
             lines.add(
-                    "return the stored value with each job: in an attribute of its entity, or in a record component with @FencingEpoch");
+                    "let the claim method return each job with the value that it has stored: in an attribute of its entity, or in a record component with @FencingEpoch");
         }
         lines.add("declare: " + declaration());
+        lines.add("put that on the table's entity, or on any other class");
         if (table.declaredKey().isEmpty()) {
             lines.add("Its primary key is unknown. Add all of its columns as keyColumns, unless it is id.");
         }

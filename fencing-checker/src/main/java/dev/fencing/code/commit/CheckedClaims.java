@@ -34,7 +34,8 @@ record CheckedClaims(Interpreter run) {
         StatementRole.Check check = sql.role().check().get();
         Tracked epoch = valueOf(sql, check.epoch(), call, state);
         if (epoch.claim().isEmpty() || !epoch.exact() || !epoch.epoch()) {
-            return flawed(call, "is not known to compare the epoch of one claim");
+            run.goal.flaw(Gap.otherEpoch(call.frame().member()));
+            return Set.of();
         }
         if (!check.hasKey() && !run.model.claimMethods().giveEachRowItsTicket(check.table())) {
             return flawed(

@@ -107,6 +107,13 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
         return new Gap("the claim check in " + name(method) + " " + why, CHECK + " Throw if that finds no row.");
     }
 
+    static Gap otherEpoch(Member method) {
+        return new Gap(
+                "the claim check in " + name(method) + " is not known to compare the epoch of one claim",
+                "Bind the epoch or ticket that the @ClaimStatement method has returned. Pass it on in the job's entity, or in parameters and record components with @FencingEpoch."
+                        + " Throw if the check finds no row.");
+    }
+
     static Gap otherKey(Member method) {
         return new Gap(
                 "the claim check in " + name(method)

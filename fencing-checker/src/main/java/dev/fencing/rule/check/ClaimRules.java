@@ -11,7 +11,6 @@ import dev.fencing.proof.claim.RoutineLock;
 import dev.fencing.proof.claim.RoutineLocks;
 import dev.fencing.proof.fence.InsertProof;
 import dev.fencing.proof.fence.InsertedRows;
-import dev.fencing.rule.FixKind;
 import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
@@ -21,10 +20,7 @@ import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.fix.FixAdvisor;
-import dev.fencing.rule.message.Advice;
-import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.message.ClaimMessages;
-import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.WriteKindNames;
@@ -48,7 +44,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Checks writes to claim tables, using the statement and what is known about the Java code or routine around it. */
 final class ClaimRules {
@@ -132,22 +127,15 @@ final class ClaimRules {
         if (verdict instanceof ClaimVerdict.UndeclaredStatus undeclared) {
             return WriteOutcome.violation(ClaimMessages.undeclaredStatus(table, undeclared.status(), wording));
         }
-        boolean hasCallers = isPlain && origin instanceof SqlOrigin.Code;
-        // Adding 1 instead would prove the statement, and use up the attempts of the job that it retries.
-        Optional<Advice> ownColumn = Optional.of(Advice.of(CallerFixes.forReset(table, wording)))
-                .filter(any -> hasCallers
-                        && !setting.inClaimMethod()
-                        && ClaimWrites.resetsEpoch(table, write)
-                        && moves.stream()
-                                .allMatch(move ->
-                                        move.endsClaim() || (move.status().isEmpty() && !move.renews())));
+        RejectedJobWrite rejected = new RejectedJobWrite(
+                declared, origin, counters, protocol, target, setting, moves, nextEpoch(table, wording));
         if (hasNoClaim) {
-            Diagnostic alone = ClaimMessages.ofNonJobWriter(table, nextEpoch(table, wording), wording);
+            Diagnostic alone = rejected.ofNonJobWriter();
             return moves.stream().allMatch(Move::needsNoClaim)
                     ? WriteOutcome.of(checkContext(write, table, ClaimVerdict.Sound.UNCLAIMED, wording)
                             .or(() -> protocol.checkOverruling(moves, alone))
                             .or(() -> protocol.check(moves, Optional.of(advisor))))
-                    : WriteOutcome.violation(ownColumn.map(alone::withAdvice).orElse(alone));
+                    : WriteOutcome.violation(alone);
         }
         List<Move> withoutClaim = ClaimProof.moves(write, target, declared.proofRules(), setting, true);
         boolean needsNoClaim = isPlain
@@ -157,45 +145,15 @@ final class ClaimRules {
             // A back-fill of another column is no worker's, and leaves every claim as it is.
             return WriteOutcome.of(Optional.empty());
         }
-        Predicate<Write.ToTable> isSound = corrected -> ClaimProof.check(
-                                corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
-                        instanceof ClaimVerdict.Sound fixed
-                && !(fixed.acknowledges() && omitsKey(corrected, table))
-                && !protocol.undoesCancel(ClaimProof.moves(
-                        corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()), false));
         Diagnostic diagnostic;
         if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
-            diagnostic = advisor.forClaimTable(
-                            counters,
-                            ClaimMessages.claim(table, write, claim.why(), nextEpoch(table, wording), wording),
-                            target,
-                            true,
-                            Optional.empty(),
-                            isSound)
-                    .fixedBy(FixKind.CLAIM);
+            diagnostic = rejected.ofClaim(claim.why());
         } else if (verdict instanceof ClaimVerdict.UnfencedAcknowledgement acknowledgement) {
-            Diagnostic plain = ClaimMessages.acknowledgement(
-                    table, write, acknowledgement.why(), nextEpoch(table, wording), wording, hasCallers);
-            // A cancel that is added later may change only the status.
-            Optional<String> statusTest = hasCallers && ClaimWrites.endsInAnyStatus(target, write)
-                    ? Optional.of(protocol.heldTest())
-                    : protocol.missingTest(moves);
-            Diagnostic fixed = advisor.forClaimTable(counters, plain, target, false, statusTest, isSound);
-            if (hasCallers) {
-                Optional<String> ending = Optional.of(ClaimMessages.ending(table, nextEpoch(table, wording), wording))
-                        .filter(any -> withoutClaim.stream().anyMatch(move -> move.role() != Move.Role.OTHER));
-                diagnostic = CallerFixes.offered(fixed, table, write, ending, wording);
-            } else {
-                diagnostic = needsNoClaim && !runsOnce
-                        ? ClaimMessages.orNonJobWriter(table, fixed)
-                        : ClaimMessages.orCancellation(table, write, fixed, wording);
-            }
+            diagnostic = rejected.ofAcknowledgement(acknowledgement.why(), needsNoClaim && !runsOnce);
         } else {
             throw new AssertionError("unknown verdict: " + verdict);
         }
-        return new WriteOutcome(
-                Optional.of(ownColumn.map(diagnostic::withAdvice).orElse(diagnostic)),
-                EpochResetRules.isReset(declared, origin));
+        return new WriteOutcome(Optional.of(diagnostic), EpochResetRules.isReset(declared, origin));
     }
 
     /** Checks the queries in a statement that lock a job's row by its epoch. They are the holder's claim checks. */
@@ -362,7 +320,7 @@ final class ClaimRules {
      * Whether the WHERE clause of a single-table write lacks a column of the declared key. If no key is declared, none
      * is required: the table may have only one row, or take all epochs from one shared counter.
      */
-    private static boolean omitsKey(Write write, ClaimTable table) {
+    static boolean omitsKey(Write write, ClaimTable table) {
         boolean singleTable =
                 write instanceof Write.UpdateOrDelete change && change.others().isEmpty();
         // No two claims have the same ticket.

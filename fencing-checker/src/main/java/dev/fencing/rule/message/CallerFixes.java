@@ -32,28 +32,30 @@ public record CallerFixes(String ofWorker, String ofOperator) {
     }
 
     /**
-     * Adds the fixes for code without a claim.
+     * Adds the fix for an operator.
      *
      * @param ending the assignment that ends a claim, unless the annotation is enough
      */
-    public static Diagnostic offered(
-            Diagnostic ofWorker, ClaimTable table, Write write, Optional<String> ending, Wording wording) {
+    public static Diagnostic offered(Diagnostic ofWorker, ClaimTable table, Optional<String> ending, Wording wording) {
         Advice other = Advice.of(WITHOUT_WORKER)
                 .appendCode(language -> language.nonJobWriter(wording.table(table.name()), false))
                 .append(ending.map(assignment -> ", and also set " + assignment
                                 + ", which stops a running worker. To leave running jobs alone, only add: AND ("
                                 + ClaimMessages.unheld(table, wording) + ")")
                         .orElse("."));
+        return ofWorker.withAlternative(other).fixedBy(FixKind.DEPENDS_ON_CALLER);
+    }
+
+    /** Adds the fix for a reaper, if the statement may be one and its usual fix is the worker's. */
+    public static Diagnostic orReaper(Diagnostic usual, ClaimTable table, Write write, Wording wording) {
         boolean mayReap = table.hasStatus()
                 && table.hasLease()
                 && ClaimWrites.mayRelease(table, write)
                 && !ClaimWrites.isByNonHolder(table, write);
-        return ofWorker.withAlternative(other.append(
-                        mayReap
-                                ? "\n-- Or, in a reaper, only add: AND (" + ClaimMessages.free(table, write, wording)
-                                        + ")"
-                                : ""))
-                .fixedBy(FixKind.DEPENDS_ON_CALLER);
+        return mayReap
+                ? usual.withAlternative(
+                        "-- Or, in a reaper, only add: AND (" + ClaimMessages.free(table, write, wording) + ")")
+                : usual;
     }
 
     /** Returns the fix for code that resets the epoch, as a retry does to a count of attempts. */

@@ -72,7 +72,7 @@ public final class ClaimWrites {
     }
 
     /** Whether an UPDATE adds a positive number to the epoch, as in {@code SET lease_epoch = j.lease_epoch + 1}. */
-    static boolean increments(ClaimTable table, Write write) {
+    public static boolean increments(ClaimTable table, Write write) {
         return assignedValues(write, table.epochColumn()).anyMatch(value -> {
             int name = value.is(1, ".") ? 2 : 0;
             return value.size() == name + 3
@@ -110,6 +110,10 @@ public final class ClaimWrites {
                 && Condition.partsOf(write).stream()
                         .flatMap(part -> part.list().stream())
                         .noneMatch(token -> token.isName() && token.value().equalsIgnoreCase(table.statusColumn()));
+    }
+
+    public static boolean bindsStatus(ClaimTable table, Write write) {
+        return assignedValues(write, table.statusColumn()).anyMatch(value -> value.has(TokenKind.PARAMETER));
     }
 
     static boolean setsNumericStatus(ClaimTable table, Write write) {

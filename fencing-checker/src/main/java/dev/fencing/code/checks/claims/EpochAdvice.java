@@ -8,6 +8,7 @@ import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.TransactionModel;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.summary.MethodSummaries;
@@ -90,7 +91,7 @@ public final class EpochAdvice {
             return marks(values)
                     .map(marks -> finding.advising("If that is the claim's epoch, " + marks + "\nOtherwise: "
                             + finding.remedy().orElse("")))
-                    .orElse(finding);
+                    .orElseGet(() -> withReturnedEpoch(finding));
         } else if (table.filter(FencedTable::hasEpochColumn).isPresent()) {
             return withFencedWrite(finding, member, table.get());
         } else if (!NEED_CHECK.contains(finding.rule())
@@ -113,6 +114,23 @@ public final class EpochAdvice {
                 ? fitted
                 : fitted.advising(String.join("\n", steps) + "\nIf that is not enough: "
                         + fitted.remedy().orElse(""));
+    }
+
+    /** A job that was selected before such a claim has the old epoch, and the claim returns no other. */
+    private Finding withReturnedEpoch(Finding finding) {
+        EpochTypes types = EpochTypes.of(graph.module());
+        List<Member> claims = types.claimMethods();
+        return claims.isEmpty() || types.hasTickets() || !claims.stream().allMatch(EpochAdvice::returnsNoEpoch)
+                ? finding
+                : finding.advising(
+                        PathMessages.name(claims.get(0))
+                                + " does not return the epoch. Call it from a new method with @ClaimStatement, in a transaction. If it has changed a row,"
+                                + " read the job again by its key, and return that. Let the worker call that method, and pass on its result.");
+    }
+
+    private static boolean returnsNoEpoch(Member claim) {
+        return Set.of("void", "boolean", "Boolean", "int", "Integer")
+                .contains(Names.simple(claim.method().result()));
     }
 
     private static String annotate(Member method, FencedTable table) {

@@ -15,8 +15,8 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,12 +34,17 @@ final class UnmarkedEpochs {
     private final Set<String> places = new LinkedHashSet<>();
     private final Worklist<Mention> pending = Worklist.of(List.of());
 
+    private boolean hasOtherValue;
+
     private UnmarkedEpochs(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
     }
 
-    /** Describes each declaration on the way of these values, as in "the parameter epoch of Outbox.complete". */
+    /**
+     * Describes each declaration on the way of these values, as in "the parameter epoch of Outbox.complete". There are
+     * none if a value is plainly no epoch of a claim, because marks would then not be enough.
+     */
     static List<String> behind(CallGraph graph, Collection<EpochOperands.Operand> operands) {
         UnmarkedEpochs search = new UnmarkedEpochs(graph);
         for (EpochOperands.Operand operand : operands) {
@@ -54,7 +59,7 @@ final class UnmarkedEpochs {
         for (Mention value : search.pending) {
             search.trace(value);
         }
-        return new ArrayList<>(search.places);
+        return search.hasOtherValue ? List.of() : List.copyOf(search.places);
     }
 
     private void trace(Mention value) {
@@ -63,6 +68,8 @@ final class UnmarkedEpochs {
             int position = graph.parameter(new Mention(value.member(), end));
             if (position >= 0) {
                 parameter(value.member(), position);
+            } else if (end instanceof Expression.Value || end instanceof Expression.Text) {
+                hasOtherValue |= !Trees.isLiteral(end, "null");
             } else if (end instanceof Expression.Call call
                     && call.arguments().isEmpty()
                     && holdsEpoch(body.type(body.receiver(call)).name())) {
@@ -89,11 +96,12 @@ final class UnmarkedEpochs {
     private void field(KnownField field) {
         String owner = field.in().type().qualifiedName();
         EpochTypes types = EpochTypes.of(module);
-        // A bean's field outlives every claim, and a row's class needs no mark.
+        // A bean's field, such as the name of its host, outlives every claim.
+        hasOtherValue |= Components.of(graph).contains(owner);
+        // A row's class needs no mark.
         boolean isCarrier = module.type(owner).isPresent()
                 && holdsEpoch(module.typeOf(field))
                 && field.field().initializer().isEmpty()
-                && !Components.of(graph).contains(owner)
                 && Entities.of(module).below(owner).isEmpty()
                 && !(types.isRow(owner) && types.isEpochColumn(field.field()))
                 && !EpochFields.of(module).holdsClaim(owner);
