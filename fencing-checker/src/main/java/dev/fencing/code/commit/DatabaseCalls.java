@@ -109,10 +109,10 @@ record DatabaseCalls(Interpreter run) {
                 invocation.receiver(),
                 invocation.arguments(),
                 ClaimId.union(own, invocation.sites()));
-        boolean joins = run.model.sql.joinsThread(method)
+        boolean joins = run.model.sql.declared.joinsThread(method)
                 && run.model.wiring().joinsThread(frame.member(), call.call(), run.goal.trustsWiring());
         ConnectionId connection = connection(call, joins);
-        List<ExecutedSql.Sql> sql = run.model.sql.of(method);
+        List<ExecutedSql.Sql> sql = run.model.sql.declared.of(method);
         State state = run.escape(frame, call.arguments(), entry);
         run.model
                 .thrownBy(method)

@@ -89,7 +89,7 @@ final class Effects {
     private Set<Effect> ofCalls(Member member) {
         Set<Effect> found = EnumSet.noneOf(Effect.class);
         TypedBody body = model.graph.body(member);
-        if (model.sql.isDeclaration(member)) {
+        if (model.sql.declared.isDeclaration(member)) {
             found.add(Effect.DATABASE);
         }
         for (Expression.Call call : body.syntax().calls()) {
@@ -315,7 +315,7 @@ final class Effects {
                 && (member.hasBody()
                         ? member.isCompiled()
                         : model.graph.subtypes(member.className()).findAny().isEmpty()
-                                && !model.sql.isRepository(member.className()));
+                                && !model.sql.declared.isRepository(member.className()));
     }
 
     private final class Summary {

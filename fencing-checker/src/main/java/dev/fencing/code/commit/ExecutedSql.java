@@ -5,17 +5,13 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.entity.LateLocks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.models.orm.LockedQueries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -27,7 +23,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
@@ -43,7 +38,6 @@ import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -74,11 +68,10 @@ final class ExecutedSql {
         Optional<Bound> of(StatementRole.Bind parameter, SourceCalls.Invocation call, State state);
     }
 
-    private record Text(ParsedSql text, SqlUse use) {}
-
     /** The statements of one method, by the call that executes them. */
     private record Body(Map<Span, List<Sql>> executed, Map<Span, List<StatementRole>> uses, Set<Span> bound) {}
 
+    final DeclaredStatements declared;
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Declarations declarations;
@@ -86,7 +79,6 @@ final class ExecutedSql {
     private final MethodSummaries summaries;
     private final DeclaredSql declaredSql;
     private final Map<Member, Body> bodies = new HashMap<>();
-    private final Map<Member, List<Sql>> declared = new HashMap<>();
     private final IdentityHashMap<Expression, Boolean> statements = new IdentityHashMap<>();
     private final Set<String> withoutClaimTables = new HashSet<>();
 
@@ -98,19 +90,20 @@ final class ExecutedSql {
         this.entities = entities;
         this.summaries = summaries;
         this.declaredSql = declaredSql;
+        this.declared = new DeclaredStatements(this, declaredSql);
     }
 
     /** Whether a call sends a statement, other than by a body of the application. */
     boolean isStatement(TypedBody body, Expression.Call call) {
         return statements.computeIfAbsent(call, key -> {
             if (!body.targets(call).isEmpty()) {
-                return body.targets(call).stream().allMatch(this::isDeclaration);
+                return body.targets(call).stream().allMatch(declared::isDeclaration);
             }
             String owner = body.owner(call);
             List<Operation> operations = body.operations(call);
             return operations.stream().anyMatch(StatementApis::sends)
-                    || isRepository(owner)
-                    || isMapper(owner)
+                    || declared.isRepository(owner)
+                    || declared.isMapper(owner)
                     || (operations.isEmpty() && StatementApis.sends(owner, call.name()))
                     || (!body.member().isCompiled()
                             && StatementApis.mayExecute(call.name())
@@ -384,7 +377,7 @@ final class ExecutedSql {
                         < 2;
     }
 
-    private Bound bound(Tracked value, String type, StatementRole.Bind parameter, SqlUse.Bound bound) {
+    Bound bound(Tracked value, String type, StatementRole.Bind parameter, SqlUse.Bound bound) {
         List<Identity.Step> properties = new ArrayList<>();
         String owner = type;
         // The name may begin with that of the operand itself.
@@ -403,7 +396,7 @@ final class ExecutedSql {
         return new Bound(value.asEpoch(value.epoch() || bound.source() instanceof Bindings.Source.Claim), properties);
     }
 
-    private StatementRole role(ParsedSql text, SqlUse use, boolean isLocked) {
+    StatementRole role(ParsedSql text, SqlUse use, boolean isLocked) {
         boolean namesEntities = use.language() == Language.ENTITIES;
         StatementRole role = StatementRole.of(text, namesEntities ? entities : declarations, isLocked && namesEntities);
         boolean isOfClaims = role.check().isPresent()
@@ -416,159 +409,7 @@ final class ExecutedSql {
                 : role;
     }
 
-    /** Whether a library implements a method, by its annotations, its name or a mapper file. */
-    boolean isDeclaration(Member method) {
-        return !method.hasBody()
-                && (!of(method).isEmpty() || isRepository(method.className()) || isMapper(method.className()));
-    }
-
-    /** Whether such a method takes its connection from Spring, rather than from a handle. */
-    boolean joinsThread(Member method) {
-        return isRepository(method.className()) || isMapped(method);
-    }
-
-    private boolean isMapped(Member method) {
-        return isMapper(method.className())
-                || declaredSql
-                        .mapperSql()
-                        .containsKey(method.className() + "." + method.method().name())
-                || annotations(method).anyMatch(StatementApis::isOfMapper);
-    }
-
-    boolean isRepository(String type) {
-        List<String> types = module.withSupertypes(type);
-        return types.stream().anyMatch(StatementApis::isRepository)
-                && types.stream().noneMatch(DataSources::isReactive);
-    }
-
-    boolean isMapper(String type) {
-        return module.signature(type)
-                .filter(new MapperInterfaces(module)::isMapper)
-                .isPresent();
-    }
-
-    /** Returns the statements of a method that a library implements; none if it generates them. */
-    List<Sql> of(Member method) {
-        return declared.computeIfAbsent(
-                method,
-                key -> Budget.separately(() -> declared(method)).orElse(List.of(new Sql(StatementRole.UNKNOWN))));
-    }
-
-    private List<Sql> declared(Member method) {
-        if (annotations(method).anyMatch(StatementApis::callsProcedure)) {
-            return List.of(new Sql(StatementRole.UNKNOWN));
-        }
-        boolean isLocked = LockedQueries.isLocked(method);
-        boolean isCached = isUnreliable(method);
-        List<Text> texts = new ArrayList<>(texts(method));
-        if (texts.isEmpty() && isLocked) {
-            LockedQueries.derived(module, method)
-                    .ifPresent(query -> texts(declaredSql.bound(method, SqlText.of(query), Language.ENTITIES))
-                            .forEach(texts::add));
-        }
-        return texts.stream()
-                .map(each -> {
-                    StatementRole written = role(each.text(), each.use(), isLocked);
-                    StatementRole role = isLocked && each.use().language() == Language.ENTITIES
-                            ? new LateLocks(graph).inMethod(written, method)
-                            : written;
-                    return new Sql(
-                            isCached && role.output().hasRows()
-                                    ? role.withoutCheck(
-                                            Optional.of(
-                                                    "may be answered from the mapper's cache, is not declared as a query, or has a text that is not known"))
-                                    : role,
-                            Operation.Outcome.COUNT,
-                            (parameter, call, state) -> each.use()
-                                    .bound(parameter.name(), parameter.ordinal(), Placeholders.in(each.text()))
-                                    .flatMap(bound -> argument(method, parameter, bound, call)),
-                            role.output().hasRows() && isMapped(method));
-                })
-                .toList();
-    }
-
-    private List<Text> texts(Member method) {
-        return declaredSql.uses(module.methods().callee(method)).stream()
-                .flatMap(this::texts)
-                .toList();
-    }
-
-    private Stream<Text> texts(SqlUse use) {
-        return declaredSql.texts(use).map(text -> new Text(text, use));
-    }
-
-    private boolean isUnreliable(Member method) {
-        return !Collections.disjoint(
-                        declaredSql.unreliable(),
-                        List.of(
-                                method.className(),
-                                method.className() + "." + method.method().name()))
-                || (Names.hasAnnotation(method.in().type().annotations(), StatementApis::cachesQueries)
-                        && method.method().annotations().stream()
-                                .noneMatch(each ->
-                                        Attribute.constants(each, "flushCache").contains("TRUE")));
-    }
-
-    /** Returns the only text of a method that a library implements, if that is a query in SQL and always runs. */
-    Optional<ParsedSql> query(Member method) {
-        List<Text> texts = texts(method);
-        return texts.stream()
-                .filter(each ->
-                        texts.size() == 1 && each.use().language() != Language.ENTITIES && !isUnreliable(method))
-                .map(Text::text)
-                .filter(text -> text.writes().isEmpty())
-                .findFirst();
-    }
-
-    /** A parameter of a method, or one property of it. */
-    record Argument(int position, Optional<String> property) {}
-
-    /** Returns what such a method binds to a parameter of its statement. */
-    Optional<Argument> operand(Member method, String name, int ordinal) {
-        List<Parameter> parameters = method.method().parameters();
-        String[] path = name.replaceFirst("\\($", "").split("\\.", -1);
-        return texts(method).stream()
-                .findFirst()
-                .flatMap(each -> each.use().bound(name, ordinal, Placeholders.in(each.text())))
-                .map(bound -> parameters.stream().map(Parameter::span).toList().indexOf(bound.at()))
-                .filter(position -> position >= 0)
-                .flatMap(position -> {
-                    String type = module.qualified(parameters.get(position).type(), method.in());
-                    return Containers.isValue(type)
-                            ? Optional.of(new Argument(position, Optional.empty()))
-                            : Optional.of(path[path.length - 1])
-                                    .filter(property -> path.length <= 2
-                                            && module.field(type, property).isPresent()
-                                            && (path.length == 1
-                                                    || module.field(type, path[0])
-                                                            .isEmpty()))
-                                    .map(property -> new Argument(position, Optional.of(property)));
-                });
-    }
-
     Optional<LockedValues> values(Member member) {
         return summaries.body(module.methods().callee(member)).flatMap(body -> new ClaimValues(body).traced());
-    }
-
-    private Optional<Bound> argument(
-            Member method, StatementRole.Bind bind, SqlUse.Bound bound, SourceCalls.Invocation call) {
-        Span parameter = bound.at();
-        List<Span> all =
-                method.method().parameters().stream().map(Parameter::span).toList();
-        int position = all.indexOf(parameter);
-        return position >= 0
-                        && position == all.lastIndexOf(parameter)
-                        && position < call.arguments().size()
-                ? Optional.of(bound(
-                        call.arguments().get(position),
-                        module.qualified(
-                                method.method().parameters().get(position).type(), method.in()),
-                        bind,
-                        bound))
-                : Optional.empty();
-    }
-
-    private Stream<String> annotations(Member method) {
-        return method.method().annotations().stream().map(each -> module.qualified(each.type(), method.in()));
     }
 }

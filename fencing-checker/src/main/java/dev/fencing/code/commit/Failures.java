@@ -191,7 +191,7 @@ record Failures(Interpreter run) {
                         .filter(each -> each.name().equals(method))
                         .map(each -> new Member(in, each))
                         // A library implements a repository's method, even if that is declared in Kotlin.
-                        .map(each -> each.method().thrown().isEmpty() && model.sql.isDeclaration(each)
+                        .map(each -> each.method().thrown().isEmpty() && model.sql.declared.isDeclaration(each)
                                 ? List.<String>of()
                                 : model.checkedIn(each)));
     }

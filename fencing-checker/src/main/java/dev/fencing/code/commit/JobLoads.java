@@ -40,7 +40,7 @@ final class JobLoads {
 
     boolean isOfJpa(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
-        return model.sql.isRepository(owner) || ManagedEntities.isOfJpa(owner);
+        return model.sql.declared.isRepository(owner) || ManagedEntities.isOfJpa(owner);
     }
 
     /** Whether a call of a library may load a job, or an entity through which one can be loaded. */

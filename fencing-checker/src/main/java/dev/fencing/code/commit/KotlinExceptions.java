@@ -98,7 +98,7 @@ final class KotlinExceptions {
         } else if (!member.method().thrown().isEmpty()) {
             return false;
         } else if (!member.hasBody()) {
-            return model.sql.isDeclaration(member) || model.sql.isRepository(member.className());
+            return model.sql.declared.isDeclaration(member) || model.sql.declared.isRepository(member.className());
         }
         TypedBody body = model.graph.body(member);
         String code = member.in().file().text();

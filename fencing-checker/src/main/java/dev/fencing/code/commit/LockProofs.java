@@ -99,6 +99,7 @@ public final class LockProofs implements Locks {
         }
         // A locking query returns an entity as it was first loaded.
         return model.sql
+                .declared
                 .query(callee)
                 .filter(any -> !model.isEntity(body.type(call).content().name()))
                 .map(query -> query.resultColumn(
@@ -186,7 +187,7 @@ public final class LockProofs implements Locks {
 
     @Override
     public Optional<BoundValue> boundIn(Member method, String name, int ordinal) {
-        return model.sql.operand(method, name, ordinal).flatMap(operand -> {
+        return model.sql.declared.operand(method, name, ordinal).flatMap(operand -> {
             String identity =
                     method.method().parameters().get(operand.position()).name();
             return Optional.of(operand.position())

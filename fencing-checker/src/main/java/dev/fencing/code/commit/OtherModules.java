@@ -203,8 +203,8 @@ public final class OtherModules {
                 && model.graph.isApplication(member.className())
                 && (member.isCompiled()
                         || (!member.hasBody()
-                                && model.sql.of(member).isEmpty()
-                                && !model.sql.isRepository(member.className())))
+                                && model.sql.declared.of(member).isEmpty()
+                                && !model.sql.declared.isRepository(member.className())))
                 && (member.hasBody()
                         || model.graph
                                 .subtypes(member.className())

@@ -215,7 +215,7 @@ record SourceCalls(Interpreter run) {
 
     private List<State.Result> target(Invocation invocation, Member target, State state) {
         Frame frame = invocation.frame();
-        boolean isStatement = run.model.sql.isDeclaration(target);
+        boolean isStatement = run.model.sql.declared.isDeclaration(target);
         if (!isStatement && (!isFollowed(invocation, target, state) || target.isCompiled() || !target.hasBody())) {
             return opaque(invocation, target, state);
         }

@@ -134,7 +134,7 @@ public final class TransactionModel {
     List<StatementRole> statementsIn(Member member) {
         TypedBody body = graph.body(member);
         return Stream.concat(
-                        sql.isDeclaration(member) ? sql.of(member).stream() : Stream.empty(),
+                        sql.declared.isDeclaration(member) ? sql.declared.of(member).stream() : Stream.empty(),
                         body.syntax().calls().stream()
                                 .filter(call -> !member.isCompiled()
                                         && body.targets(call).isEmpty()
@@ -180,7 +180,7 @@ public final class TransactionModel {
         return all.stream().noneMatch(Member::hasBody)
                 ? all
                 : all.stream()
-                        .filter(each -> each.hasBody() || !sql.of(each).isEmpty())
+                        .filter(each -> each.hasBody() || !sql.declared.of(each).isEmpty())
                         .toList();
     }
 
