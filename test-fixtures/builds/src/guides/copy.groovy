@@ -25,7 +25,9 @@ def writeJava = { String sourceSet, String code ->
 }
 
 def hasOwnClaims = basedir.name == 'claim-tables'
-def setUp = hasOwnClaims ? blocks('claim-tables', 'Setting up', 'xml') : blocks('getting-started', '1. ', 'xml')
+def setUp = hasOwnClaims
+        ? blocks('claim-tables', '1. ', 'xml') + blocks('../README', 'Three ways', 'xml')
+        : blocks('getting-started', '1. ', 'xml')
 assert setUp.every { it.startsWith('<dependency>') || it.startsWith('<plugin>') }
 def pom = new File(basedir, 'pom.xml')
 pom.text = pom.text
@@ -34,7 +36,7 @@ pom.text = pom.text
 write('.mvn/jvm.config', blocks('getting-started', '1. ', '').join())
 if (hasOwnClaims) {
     imports.removeAll { it.startsWith('dev.fencing.runtime') }
-    imports += ['jakarta.persistence.*', 'org.springframework.jdbc.core.simple.JdbcClient']
+    imports += ['org.springframework.jdbc.core.simple.JdbcClient']
 }
 writeJava('main', '@org.springframework.boot.autoconfigure.SpringBootApplication\npublic class Shop {}')
 
@@ -47,8 +49,12 @@ if (basedir.name == 'getting-started') {
     blocks('getting-started', '2. ', 'java').each { writeJava('main', it) }
     blocks('getting-started', '4. ', 'java').each { writeJava('test', it) }
 } else if (hasOwnClaims) {
-    write('src/main/resources/db/migration/V1__shop.sql', blocks('claim-tables', 'Setting up', 'sql').join())
-    ['Marking the claim', 'Declaring the business'].each { writeJava('main', blocks('claim-tables', it, 'java').join()) }
+    // ClaimGuideTest runs the guide's JPA code. This is the reference's, with the statement that guards need.
+    def present = (new File(docs, 'guards.md').getText('UTF-8') =~ /`(SELECT set_config\('fencing.epoch'.*?)`/)[0][1]
+    def insert = 'jdbc.sql("INSERT INTO invoice'
+    blocks('claim-table-reference', 'Marking the claim', 'java').each {
+        writeJava('main', it.replace(insert, 'jdbc.sql("' + present + '").param(job.epoch()).query().singleValue();\n' + insert))
+    }
 } else {
     blocks('scheduled-jobs', 'Spring Boot', 'java').each { writeJava('main', it) }
     write('src/test/resources/config/application.properties', blocks('scheduled-jobs', 'Spring Boot', 'properties').join())

@@ -11,7 +11,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Runs the guide's code through a takeover and a cancellation, without guards and then with them. */
+/** Runs the reference's code through a takeover and a cancellation, without guards and then with them. */
 class TakeoverTest {
 
     @Test
@@ -37,15 +37,13 @@ class TakeoverTest {
         jdbc.update("INSERT INTO jobs (id) VALUES (?), (?)", takenOver, cancelled);
         List<Jobs.Job> paused = List.of(jobs.claim().orElseThrow(), jobs.claim().orElseThrow());
 
-        jobs.cancel(cancelled);
+        jdbc.update("UPDATE jobs SET status = 'cancelled' WHERE id = ?", cancelled);
         jdbc.update("UPDATE jobs SET lease_expires_at = '2000-01-01'");
-        jobs.reap();
-        shop.getBean(Worker.class).poll();
+        shop.getBean(Billing.class).bill(jobs.claim().orElseThrow(), 100);
         for (Jobs.Job job : paused) {
             assertThatThrownBy(() -> shop.getBean(Billing.class).bill(job, 999)).hasMessageContaining("another worker");
         }
 
-        jobs.reap();
         assertThat(jobs.claim()).isEmpty();
         assertThat(jdbc.queryForList("SELECT job_id || ' ' || total FROM invoice", String.class))
                 .containsExactly(takenOver + " 100");
