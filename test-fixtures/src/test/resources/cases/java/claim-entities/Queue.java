@@ -66,6 +66,7 @@ class Queue {
     // expect: FencedResultIgnored
     void finish(long id, @FencingEpoch long epoch) {
         tasks.finish(id, epoch);
+        entities.flush();
     }
 
     // expect: none
