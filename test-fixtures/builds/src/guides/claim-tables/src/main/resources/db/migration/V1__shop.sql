@@ -4,4 +4,5 @@ CREATE TABLE jobs (
     lease_epoch      BIGINT DEFAULT 0 NOT NULL,
     lease_expires_at TIMESTAMPTZ
 );
-CREATE TABLE invoice (job_id BIGINT PRIMARY KEY, total BIGINT NOT NULL);
+-- A job could have two invoices, so only the fence stops the second.
+CREATE TABLE invoice (id BIGSERIAL PRIMARY KEY, job_id BIGINT NOT NULL, total BIGINT NOT NULL);
