@@ -124,8 +124,8 @@ public final class EpochAdvice {
                 ? finding
                 : finding.advising(
                         PathMessages.name(claims.get(0))
-                                + " does not return the epoch. Call it from a new method with @ClaimStatement, in a transaction. If it has changed a row,"
-                                + " read the job again by its key, and return that. Let the worker call that method, and pass on its result.");
+                                + " does not return the epoch. Call it from a new method with @ClaimStatement, in a transaction. If it has changed all its rows,"
+                                + " read each job again by its key, and return those. Let the worker call that method, and pass on its result.");
     }
 
     private static boolean returnsNoEpoch(Member claim) {
