@@ -5,16 +5,20 @@ import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.cfg.Edge;
 import dev.fencing.code.cfg.Instruction;
 import dev.fencing.code.cfg.Node;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the code that may run for the same job after a call has returned.
@@ -22,56 +26,91 @@ import java.util.function.Predicate;
  * @param isOverJobs whether each iteration of a loop is another job
  * @param mayThrow whether a statement may lead to the handlers around it
  */
-record FollowingCode(Span call, Predicate<Statement.Loop> isOverJobs, Predicate<Statement> mayThrow) {
+record FollowingCode(
+        BodySyntax syntax, Expression call, Predicate<Statement.Loop> isOverJobs, Predicate<Statement> mayThrow) {
 
     /**
      * @param statements the statements and conditions, which include that of the call only if it may run again
      * @param mayReturn whether the code may end otherwise than with an exception
+     * @param result the literal that the code then returns, if it is always the same
      */
-    record Found(List<Statement> statements, boolean mayReturn) {}
+    record Found(List<Statement> statements, boolean mayReturn, Optional<String> result) {}
 
-    Found in(Statement body, boolean callMayReturn, boolean callMayThrow) {
+    private record Step(Node to, KnownLiterals known) {}
+
+    Found in(Statement body, boolean callMayReturn, boolean callMayThrow, Optional<String> callResult) {
         List<Node> nodes = ControlFlowGraph.of(body).nodes();
-        Deque<Node> pending = new ArrayDeque<>();
+        Deque<Step> pending = new ArrayDeque<>();
+        Set<Optional<String>> results = new HashSet<>();
         List<Node> starts = nodes.stream()
                 .filter(node -> node.instruction()
                         .code()
-                        .filter(code -> code.span().contains(call))
+                        .filter(code -> code.span().contains(call.span()))
                         .isPresent())
                 .toList();
+        KnownLiterals before = KnownLiterals.around(syntax, body, call);
         for (Node start : starts) {
             boolean isThrown = start.instruction().code().orElseThrow() instanceof Statement.Throw;
-            start.edges().stream()
-                    .filter(edge -> edge.kind() == Edge.Kind.EXCEPTION ? callMayThrow || isThrown : callMayReturn)
-                    .forEach(edge -> pending.add(edge.to()));
+            KnownLiterals after = callResult
+                    .map(result -> before.afterCall(start, call, result))
+                    .orElse(before);
+            returnedBy(start, after).forEach(results::add);
+            for (Edge edge : start.edges()) {
+                if (edge.kind() == Edge.Kind.EXCEPTION) {
+                    if (callMayThrow || isThrown) {
+                        pending.add(new Step(edge.to(), before));
+                    }
+                } else if (callMayReturn && after.allows(edge)) {
+                    pending.add(new Step(edge.to(), after));
+                }
+            }
         }
         boolean startsNextJob = false;
-        Set<Node> reached = new LinkedHashSet<>();
+        Map<Node, KnownLiterals> reached = new LinkedHashMap<>();
         while (!pending.isEmpty()) {
             Budget.spend(10);
-            Node node = pending.pop();
-            if (!reached.add(node)) {
+            Step step = pending.pop();
+            Node node = step.to();
+            // A node is visited again only if less is known there.
+            KnownLiterals earlier = reached.get(node);
+            KnownLiterals kept = step.known().keptBy(node);
+            KnownLiterals known = earlier == null ? kept : earlier.join(kept);
+            if (known.equals(earlier)) {
                 continue;
             }
+            reached.put(node, known);
+            returnedBy(node, known).forEach(results::add);
+            Stream<Edge> next;
             if (node.instruction() instanceof Instruction.LoopEnd end
-                    && end.loop().body().span().contains(call)
+                    && end.loop().body().span().contains(call.span())
                     && isOverJobs.test(end.loop())) {
                 startsNextJob = true;
-                pending.addAll(exits(
+                next = exits(
                         nodes.subList(
                                 node.successor(Edge.Kind.NORMAL).orElseThrow().index(), node.index()),
-                        node));
+                        node);
             } else {
                 // An exception passes through nodes without code on its way to an outer handler.
-                pending.addAll(successors(
-                        node, node.instruction().code().map(mayThrow::test).orElse(isDispatch(node))));
+                next = edges(node, node.instruction().code().map(mayThrow::test).orElse(isDispatch(node)));
             }
+            next.filter(known::allows).forEach(edge -> pending.add(new Step(edge.to(), known)));
         }
+        boolean isOpen = starts.isEmpty() || startsNextJob;
         return new Found(
-                reached.stream()
+                reached.keySet().stream()
                         .flatMap(node -> node.instruction().code().stream())
                         .toList(),
-                starts.isEmpty() || startsNextJob || reached.contains(nodes.get(nodes.size() - 1)));
+                isOpen || reached.containsKey(nodes.get(nodes.size() - 1)),
+                isOpen || results.size() != 1
+                        ? Optional.empty()
+                        : results.iterator().next());
+    }
+
+    /** Includes the returns in lambdas, which may leave a Kotlin function. */
+    private static Stream<Optional<String>> returnedBy(Node node, KnownLiterals known) {
+        return node.instruction().code().stream()
+                .flatMap(code -> Trees.find(code, Statement.Return.class))
+                .map(each -> each.value().flatMap(known::of));
     }
 
     /** Whether an expression is evaluated after a call, in the same statement or condition. */
@@ -83,11 +122,10 @@ record FollowingCode(Span call, Predicate<Statement.Loop> isOverJobs, Predicate<
     }
 
     /** Whatever follows a loop also follows each of its jobs. */
-    private static List<Node> exits(List<Node> loop, Node end) {
+    private static Stream<Edge> exits(List<Node> loop, Node end) {
         return loop.stream()
-                .flatMap(node -> successors(node, false).stream())
-                .filter(next -> next.index() > end.index())
-                .toList();
+                .flatMap(node -> edges(node, false))
+                .filter(edge -> edge.to().index() > end.index());
     }
 
     private static boolean isDispatch(Node node) {
@@ -96,10 +134,7 @@ record FollowingCode(Span call, Predicate<Statement.Loop> isOverJobs, Predicate<
                 .isPresent();
     }
 
-    private static List<Node> successors(Node node, boolean withExceptions) {
-        return node.edges().stream()
-                .filter(edge -> withExceptions || edge.kind() != Edge.Kind.EXCEPTION)
-                .map(Edge::to)
-                .toList();
+    private static Stream<Edge> edges(Node node, boolean withExceptions) {
+        return node.edges().stream().filter(edge -> withExceptions || edge.kind() != Edge.Kind.EXCEPTION);
     }
 }

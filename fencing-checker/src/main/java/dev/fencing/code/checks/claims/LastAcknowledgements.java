@@ -48,8 +48,18 @@ public final class LastAcknowledgements {
      * @param hasClaimed whether it takes the claim itself, so that running it again is another job
      * @param mayThrow whether it may throw after the statement
      * @param mayReturn whether it may return after the statement
+     * @param result the literal that it then returns, if it is always the same
      */
-    private record Passed(boolean hasWorked, boolean hasClaimed, boolean mayThrow, boolean mayReturn) {}
+    private record Passed(
+            boolean hasWorked, boolean hasClaimed, boolean mayThrow, boolean mayReturn, Optional<String> result) {
+        static Passed atStatement(boolean mayThrow) {
+            return new Passed(false, false, mayThrow, true, Optional.empty());
+        }
+
+        Passed withUnknownResult() {
+            return new Passed(hasWorked, hasClaimed, mayThrow, mayReturn, Optional.empty());
+        }
+    }
 
     private final ClaimSteps steps;
     private final CallGraph graph;
@@ -119,7 +129,7 @@ public final class LastAcknowledgements {
 
     /** Whether something may commit with a call, or work follows it in its iteration, here or in a caller. */
     boolean hasDependentWork(MethodState body, Expression call) {
-        if (endsAfter(body, call, new Passed(false, false, false, true))) {
+        if (endsAfter(body, call, Passed.atStatement(false))) {
             return false;
         }
         Worklist<Mention> pending = Worklist.of(List.of(new Mention(body.types().member(), call)));
@@ -159,8 +169,8 @@ public final class LastAcknowledgements {
         Statement code = syntax.enclosingClosure(call).orElse(null) instanceof Expression.Lambda lambda
                 ? lambda.body()
                 : body.code().get(0);
-        return new FollowingCode(call.span(), loop -> true, each -> false)
-                .in(code, true, false).statements().stream()
+        return new FollowingCode(syntax, call, loop -> true, each -> false)
+                .in(code, true, false, Optional.empty()).statements().stream()
                         .anyMatch(each -> iteration.span().contains(each.span()) && work.isIn(body, each, call));
     }
 
@@ -176,7 +186,7 @@ public final class LastAcknowledgements {
     private boolean isLast(MethodState body, Span at) {
         return callAt(body, at)
                 .map(call -> work.onlyEndsClaim(body, call)
-                        && endsAfter(body, call, new Passed(false, false, work.mayThrow(body, call), true)))
+                        && endsAfter(body, call, Passed.atStatement(work.mayThrow(body, call))))
                 .orElseGet(() -> body.inlined().values().stream()
                         .anyMatch(helper ->
                                 helper.file().path().equals(body.file().path()) && isLast(helper, at)));
@@ -190,7 +200,7 @@ public final class LastAcknowledgements {
 
     private boolean endsAfter(MethodState body, Expression call, Passed inside) {
         if (call instanceof Expression.Reference) {
-            return endsAfterCallback(body, call, inside);
+            return endsAfterCallback(body, call, inside.withUnknownResult());
         }
         Optional<Expression> closure = body.types().syntax().enclosingClosure(call);
         if (closure.isPresent() && !(closure.get() instanceof Expression.Lambda)) {
@@ -201,14 +211,15 @@ public final class LastAcknowledgements {
                 ? lambda.body()
                 : body.code().get(0);
         FollowingCode.Found found = new FollowingCode(
-                        call.span(),
+                        body.types().syntax(),
+                        call,
                         loop -> (inside.hasClaimed()
                                         || body.claimLoops().contains(loop.span())
                                         || claimsItself(body, loop.body(), call)
                                         || claimsInCondition(body, loop, call))
                                 && !carriesValues(body.types().syntax(), loop),
                         work.throwing(body))
-                .in(code, inside.mayReturn(), inside.mayThrow());
+                .in(code, inside.mayReturn(), inside.mayThrow(), inside.result());
         List<Statement> following = found.statements();
         if (following.stream().anyMatch(each -> each.span().contains(call.span()) || work.isIn(body, each, call))
                 || (inside.mayReturn()
@@ -225,8 +236,9 @@ public final class LastAcknowledgements {
                         || Trees.find(code, Statement.Loop.class).anyMatch(loop -> claimsInCondition(body, loop, call)),
                 inside.mayThrow() || !found.mayReturn() || following.stream().anyMatch(work.throwing(body)),
                 // Whoever runs a callback may catch its exception.
-                found.mayReturn() || closure.isPresent());
-        return closure.map(callback -> endsAfterCallback(body, callback, passed))
+                found.mayReturn() || closure.isPresent(),
+                found.result());
+        return closure.map(callback -> endsAfterCallback(body, callback, passed.withUnknownResult()))
                 .orElseGet(() ->
                         !exits.get(new Exit(body.types().member(), passed)).contains(false));
     }
