@@ -164,6 +164,7 @@ final class ScriptChecker {
             return;
         }
         writeResults.begin(step);
+        queryResults.addAll(writeChecker.checkQueriesIn(step, writes));
         for (Write write : writes) {
             if (write instanceof Write.Unread unread) {
                 limitRules
@@ -177,7 +178,6 @@ final class ScriptChecker {
 
     private void checkWrite(Step step, Write write, Predicate<DeclaredTable> isProtected) {
         recordIfOld(step, write, isProtected);
-        queryResults.addAll(writeChecker.checkQueriesIn(step, write));
         List<WriteChecker.Result> results = writeChecker.check(step, write, schema(), isProtected);
         if (results.isEmpty()) {
             limitRules

@@ -21,6 +21,7 @@ import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.Table;
+import dev.fencing.sql.Tokens;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
@@ -29,8 +30,11 @@ import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -107,14 +111,17 @@ final class WriteChecker {
         return claimRules.checkQueries(step, step.statement().tokens(), WriteScope.script(), origin.rules(), tables);
     }
 
-    /** Checks the claim checks within a write to a fenced table. */
-    List<PendingResult> checkQueriesIn(Step step, Write write) {
-        return !tables.declarations().claims().isEmpty()
-                        && Target.tableOf(write)
-                                .flatMap(tables.declarations()::fenced)
-                                .isPresent()
-                ? claimRules.checkQueries(step, write.at(), write.writeScope(), proofRules(step, write), tables)
-                : List.of();
+    /** Checks the claim checks within the writes to fenced tables. A statement with many targets is read once. */
+    List<PendingResult> checkQueriesIn(Step step, List<Write> writes) {
+        List<PendingResult> results = new ArrayList<>();
+        Set<Tokens> checked = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Write write : tables.declarations().claims().isEmpty() ? List.<Write>of() : writes) {
+            if (Target.tableOf(write).flatMap(tables.declarations()::fenced).isPresent() && checked.add(write.at())) {
+                results.addAll(
+                        claimRules.checkQueries(step, write.at(), write.writeScope(), proofRules(step, write), tables));
+            }
+        }
+        return results;
     }
 
     private List<Result> checkNamed(
