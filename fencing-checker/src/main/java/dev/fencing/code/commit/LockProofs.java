@@ -6,6 +6,7 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.locks.Locks;
+import dev.fencing.code.paths.Pools;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
@@ -223,7 +224,7 @@ public final class LockProofs implements Locks {
                         && Interpreter.run(model, proof, next, proxied)
                         && proof.hasLocked
                         && proof.isMet
-                        && !proof.isBroken;
+                        && !proof.isLost();
             };
             List<Links.Link> links = model.links().to(next).stream()
                     .filter(link -> !link.caller().equals(next))
@@ -257,6 +258,7 @@ public final class LockProofs implements Locks {
         private final Map<Span, String> roles = new HashMap<>();
         private final boolean onlySession;
         private final Set<Member> chain;
+        private final Set<Optional<String>> pools = new HashSet<>();
         private boolean hasLocked;
         private boolean isMet;
         private boolean isBroken;
@@ -301,6 +303,7 @@ public final class LockProofs implements Locks {
                                     .isPresent()
                             || (onlySession && connection.keepsSession());
                     isMet = true;
+                    addPool(execution);
                     isBroken |= state.marks().stream()
                             .anyMatch(mark -> mark instanceof Mark.Locked locked
                                     && !(isHeld && locked.connection().equals(connection)));
@@ -308,14 +311,25 @@ public final class LockProofs implements Locks {
                     state = state.marked(new Mark.Locked(connection))
                             .update(connection, each -> each.check(Set.of(ClaimId.LOCK)));
                     hasLocked = true;
+                    addPool(execution);
                 }
             }
             return state;
         }
 
+        /** Spring binds one connection of each pool to the thread. */
+        private void addPool(Execution execution) {
+            Frame frame = execution.frame();
+            if (execution.connection().kind() == ConnectionId.Kind.THREAD) {
+                frame.syntax().calls().stream()
+                        .filter(call -> call.span().equals(execution.at()))
+                        .forEach(call -> pools.add(Pools.of(model.graph).otherPool(frame.member(), call)));
+            }
+        }
+
         @Override
         public boolean isLost() {
-            return isBroken;
+            return isBroken || pools.size() > 1;
         }
 
         @Override

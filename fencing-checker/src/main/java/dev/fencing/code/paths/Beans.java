@@ -63,7 +63,7 @@ final class Beans {
                                                                         .result()))));
     }
 
-    private Optional<String> qualifier(Known in, List<Annotation> annotations) {
+    Optional<String> qualifier(Known in, List<Annotation> annotations) {
         return annotations.stream()
                 .flatMap(each -> DataSources.qualifier(Names.simple(each.type())).stream()
                         .map(element -> graph.module().string(each, element, in)))

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -136,16 +137,40 @@ public final class Pools {
     /** Returns a value and all from which it gets its pool, or nothing if that is another pool than a job's. */
     public Optional<List<Mention>> origins(Mention start) {
         List<Mention> origins = new ArrayList<>();
+        return traceToOtherPool(start, origins::add).isPresent() ? Optional.empty() : Optional.of(origins);
+    }
+
+    /** Returns the name of the bean from which a library's call gets its pool, or nothing if that is a job's pool. */
+    public Optional<String> otherPool(Member member, Expression.Call call) {
+        return traceToOtherPool(new Mention(member, executor(graph.body(member), call)), origin -> {})
+                .map(this::beanName);
+    }
+
+    private Optional<Mention> traceToOtherPool(Mention start, Consumer<Mention> origins) {
         Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
         for (Mention next : pending) {
             Optional<Stream<Mention>> sources = sources(next);
             if (sources.isEmpty()) {
-                return Optional.empty();
+                return Optional.of(next);
             }
-            origins.add(next);
+            origins.accept(next);
             sources.get().forEach(pending::add);
         }
-        return Optional.of(origins);
+        return Optional.empty();
+    }
+
+    /** Without a qualifier, Spring selects a bean by the name of the field or parameter. */
+    private String beanName(Mention pool) {
+        Member member = pool.member();
+        int position = graph.parameter(pool);
+        Optional<String> qualifier = position >= 0
+                ? beans.qualifier(
+                        member.in(), member.method().parameters().get(position).annotations())
+                : graph.body(member)
+                        .field(pool.at())
+                        .flatMap(known ->
+                                beans.qualifier(known.in(), known.field().annotations()));
+        return qualifier.orElse(pool.at() instanceof Expression.Call call ? call.name() : Trees.nameOf(pool.at()));
     }
 
     /** Returns the expressions from which a value gets its pool, or nothing if that is known to be another pool. */
