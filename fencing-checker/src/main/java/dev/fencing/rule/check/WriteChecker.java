@@ -21,7 +21,7 @@ import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.Table;
-import dev.fencing.sql.Tokens;
+import dev.fencing.sql.SqlText;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
@@ -30,7 +30,7 @@ import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -114,9 +114,11 @@ final class WriteChecker {
     /** Checks the claim checks within the writes to fenced tables. A statement with many targets is read once. */
     List<PendingResult> checkQueriesIn(Step step, List<Write> writes) {
         List<PendingResult> results = new ArrayList<>();
-        Set<Tokens> checked = Collections.newSetFromMap(new IdentityHashMap<>());
+        IdentityHashMap<SqlText, Set<Integer>> starts = new IdentityHashMap<>();
         for (Write write : tables.declarations().claims().isEmpty() ? List.<Write>of() : writes) {
-            if (Target.tableOf(write).flatMap(tables.declarations()::fenced).isPresent() && checked.add(write.at())) {
+            if (Target.tableOf(write).flatMap(tables.declarations()::fenced).isPresent()
+                    && starts.computeIfAbsent(write.at().text(), any -> new HashSet<>())
+                            .add(write.at().start())) {
                 results.addAll(
                         claimRules.checkQueries(step, write.at(), write.writeScope(), proofRules(step, write), tables));
             }
