@@ -6,6 +6,7 @@ import com.baomidou.mybatisplus.core.toolkit.Wrappers;
 import com.baomidou.mybatisplus.extension.conditions.update.LambdaUpdateChainWrapper;
 import com.baomidou.mybatisplus.extension.service.impl.ServiceImpl;
 import dev.fencing.annotations.FencingEpoch;
+import dev.fencing.annotations.UnfencedWriteAllowed;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -404,6 +405,30 @@ abstract class Worker {
 
         private boolean whileHeld(long id, long epoch, UpdateWrapper<JobRow> change) {
             return rows.update(null, change.eq("id", id).eq("status", "claimed").eq("lease_epoch", epoch)) == 1;
+        }
+    }
+
+    static class AllowedInHelper extends Worker {
+        boolean finish(Job job) {
+            return run(new UpdateWrapper<JobRow>().set("status", "done").eq("id", job.id()));
+        }
+
+        @UnfencedWriteAllowed(tables = "jobs", reason = "only one worker runs")
+        private boolean run(UpdateWrapper<JobRow> change) {
+            return rows.update(null, change) == 1;
+        }
+    }
+
+    static class WrongBesideAllowedHelper extends Worker {
+        // expect: UnfencedAcknowledgement
+        boolean finish(Job job) {
+            return run(new UpdateWrapper<JobRow>().set("progress", 1).eq("id", job.id()))
+                    && rows.update(null, new UpdateWrapper<JobRow>().set("status", "done").eq("id", job.id())) == 1;
+        }
+
+        @UnfencedWriteAllowed(tables = "jobs", reason = "the progress is only shown")
+        private boolean run(UpdateWrapper<JobRow> change) {
+            return rows.update(null, change) == 1;
         }
     }
 

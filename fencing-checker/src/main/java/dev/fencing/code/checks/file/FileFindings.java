@@ -98,13 +98,24 @@ public final class FileFindings {
     }
 
     /**
-     * Adds a finding unless the member, or a constant in its SQL, has an allowance. Returns that allowance if it is
-     * valid.
+     * Adds a finding unless the member, its helper, or a constant in its SQL, has an allowance. Returns that allowance
+     * if it is valid.
      */
     public Optional<Allowance> add(EnclosingMember place, Set<String> constants, Finding finding) {
         List<Allowance> here = new ArrayList<>(place.allowances());
         constants.forEach(name -> here.addAll(ofField(name)));
+        helperAt(place, new Span(finding.start(), finding.end())).ifPresent(helper -> here.addAll(allowances(helper)));
         return add(here, finding);
+    }
+
+    /** A statement that a caller begins is checked with that caller, but reported in the helper that executes it. */
+    private Optional<Member> helperAt(EnclosingMember place, Span at) {
+        return place.method()
+                .filter(caller -> !caller.span().contains(at))
+                .flatMap(any -> CallGraph.of(module).members(file).stream()
+                        .filter(each ->
+                                each.field().isEmpty() && each.method().span().contains(at))
+                        .reduce((outer, inner) -> inner));
     }
 
     /**
