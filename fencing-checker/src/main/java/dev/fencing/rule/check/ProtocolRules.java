@@ -35,7 +35,7 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
             return;
         }
         List<String> literals = literals(at, setting);
-        StatementDigest sql = StatementDigest.of(at.text(), at.start(), at.end(), script.fingerprintDialect());
+        StatementDigest sql = script.storedDigest(at);
         int line = protocols.line(script.path(), ParsedScript.start(at));
         protocols.add(name(), new Protocols.Statement(script.path(), line, sql, literals), moves);
     }

@@ -5,6 +5,7 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.script.Statement;
 import dev.fencing.write.ParsedStatement;
@@ -79,6 +80,10 @@ public final class ParsedScript {
 
     public Dialect fingerprintDialect() {
         return sql.fingerprintDialect();
+    }
+
+    public StatementDigest storedDigest(Tokens part) {
+        return sql.storedDigest(part);
     }
 
     public SqlSource source() {

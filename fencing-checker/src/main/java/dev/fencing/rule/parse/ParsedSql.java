@@ -63,6 +63,9 @@ public final class ParsedSql {
 
     private @Nullable Tokens tokens;
 
+    /** The text by which baselines know this one, if that has other literals. */
+    private @Nullable ParsedSql stored;
+
     private ParsedSql(SqlText text, Dialect dialect, Kind kind) {
         this.text = text;
         this.dialect = dialect;
@@ -114,6 +117,34 @@ public final class ParsedSql {
         return other.equals(text)
                 ? this
                 : rewrites.computeIfAbsent(other.text(), key -> new ParsedSql(other, dialect, kind));
+    }
+
+    /** The same for a text that baselines know as {@code known}, which differs from it only in single tokens. */
+    public ParsedSql rewrittenAs(SqlText other, SqlText known) {
+        ParsedSql rewritten = rewrittenAs(other);
+        if (!known.text().equals(other.text())) {
+            rewritten.stored = rewrittenAs(known);
+        }
+        return rewritten;
+    }
+
+    /** Returns the hash by which baselines know the whole text. */
+    public StatementDigest storedDigest() {
+        return stored == null ? digest() : stored.digest();
+    }
+
+    /** The same for a statement or query in this text. */
+    public StatementDigest storedDigest(Tokens part) {
+        if (stored == null || stored.tokens().size() != tokens().size()) {
+            return StatementDigest.of(part.text(), part.start(), part.end(), fingerprintDialect());
+        }
+        Tokens same = stored.tokens().part(tokensBefore(part.start()), tokensBefore(part.end()));
+        return StatementDigest.of(same.text(), same.start(), same.end(), stored.fingerprintDialect());
+    }
+
+    private int tokensBefore(int offset) {
+        return (int)
+                tokens().list().stream().filter(each -> each.start() < offset).count();
     }
 
     /** Returns the writes of all statements, in order. */

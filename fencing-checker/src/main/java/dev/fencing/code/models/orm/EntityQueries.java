@@ -228,24 +228,24 @@ public final class EntityQueries {
     public CheckResult check(String path, ParsedSql query, JavaPlace place) {
         boolean isUpdate = UPDATE_OR_INSERT.matcher(query.text().text()).lookingAt();
         EntityTables first = isUpdate ? forUpdates : forDeletes;
-        ParsedSql plain = query.rewrittenAs(plain(query.text(), first));
+        SqlText rewritten = plain(query.text(), first);
+        // Baselines know a query with its short enum literals as they are written.
+        SqlText stored =
+                first.claims().isEmpty() ? rewritten : plain(query.text(), first, ClaimEntity::withQualifiedLiterals);
+        ParsedSql plain = query.rewrittenAs(rewritten, stored);
         CheckResult found = check(path, plain, place, first);
         for (EntityTables further : isUpdate || found.sites().isEmpty() ? List.<EntityTables>of() : forFurtherTables) {
             found = found.and(Results.filter(
                     check(path, plain, place, further), each -> each.table().isPresent()));
         }
-        return Results.map(
-                found.and(indirect(path, plain, place)), each -> withStoredDigest(each, query, plain, first));
+        return Results.map(found.and(indirect(path, plain, place)), each -> withStoredDigest(each, plain));
     }
 
-    /** Baselines know a query with its short enum literals as they are written. */
-    private static Finding withStoredDigest(Finding finding, ParsedSql query, ParsedSql plain, EntityTables mapping) {
+    private static Finding withStoredDigest(Finding finding, ParsedSql plain) {
         return finding.statement()
-                .filter(digest -> !mapping.claims().isEmpty() && digest.equals(plain.digest()))
+                .filter(digest -> digest.equals(plain.digest()))
                 .map(digest -> {
-                    StatementDigest stored = query.rewrittenAs(
-                                    plain(query.text(), mapping, ClaimEntity::withQualifiedLiterals))
-                            .digest();
+                    StatementDigest stored = plain.storedDigest();
                     return finding.about(new StatementDigest(
                             stored.hash(), digest.complete(), stored.text(), digest.holes(), digest.whole()));
                 })
