@@ -96,6 +96,12 @@ public final class EpochTypes {
         return LONGS.contains(type) || (inUse && INTS.contains(type)) || isTicket(type);
     }
 
+    /** Whether a method that claims can only tell whether it has, and returns no epoch or ticket. */
+    public static boolean returnsAtMostCount(Member method) {
+        return Set.of("void", "boolean", "Boolean", "int", "Integer")
+                .contains(Names.simple(method.method().result()));
+    }
+
     public boolean isTicket(String type) {
         return hasTickets() && TICKETS.contains(type);
     }

@@ -3,8 +3,8 @@ package dev.fencing.code.survey;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.rule.survey.InferredTable;
 import dev.fencing.rule.survey.RowStatement;
 import java.util.List;
@@ -18,8 +18,6 @@ import java.util.stream.Stream;
  * ticket.
  */
 record ClaimingMethods(CallGraph graph, CallOrder order) {
-
-    private static final Set<String> WITHOUT_CLAIM = Set.of("void", "boolean", "Boolean", "int", "Integer");
 
     /** Returns the names of the methods for a table's claims. */
     List<String> of(InferredTable table) {
@@ -43,17 +41,13 @@ record ClaimingMethods(CallGraph graph, CallOrder order) {
     }
 
     private List<Member> returningClaim(Member own, Set<Member> workers) {
-        List<Member> found = withCallers(List.of(own), ClaimingMethods::returnsNoClaim).stream()
-                .filter(each -> !returnsNoClaim(each) && !workers.contains(each))
+        List<Member> found = withCallers(List.of(own), EpochTypes::returnsAtMostCount).stream()
+                .filter(each -> !EpochTypes.returnsAtMostCount(each) && !workers.contains(each))
                 .toList();
         // The statement's own method can go unmarked only if all its callers are marked.
         boolean isCovered = !found.isEmpty()
                 && graph.callers(own).stream().map(CallGraph.Site::caller).allMatch(found::contains);
         return isCovered ? found : Stream.concat(found.stream(), Stream.of(own)).toList();
-    }
-
-    private static boolean returnsNoClaim(Member member) {
-        return WITHOUT_CLAIM.contains(Names.simple(member.method().result()));
     }
 
     private Set<Member> withCallers(List<Member> first, Predicate<Member> isFollowed) {

@@ -22,6 +22,7 @@ import dev.fencing.rule.result.PendingResult;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.Table;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Tokens;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
@@ -114,13 +115,12 @@ final class WriteChecker {
     /** Checks the claim checks within the writes to fenced tables. A statement with many targets is read once. */
     List<PendingResult> checkQueriesIn(Step step, List<Write> writes) {
         List<PendingResult> results = new ArrayList<>();
-        IdentityHashMap<SqlText, Set<Integer>> starts = new IdentityHashMap<>();
+        IdentityHashMap<SqlText, Set<List<Integer>>> ranges = new IdentityHashMap<>();
         for (Write write : tables.declarations().claims().isEmpty() ? List.<Write>of() : writes) {
+            Tokens at = write.at();
             if (Target.tableOf(write).flatMap(tables.declarations()::fenced).isPresent()
-                    && starts.computeIfAbsent(write.at().text(), any -> new HashSet<>())
-                            .add(write.at().start())) {
-                results.addAll(
-                        claimRules.checkQueries(step, write.at(), write.writeScope(), proofRules(step, write), tables));
+                    && ranges.computeIfAbsent(at.text(), any -> new HashSet<>()).add(List.of(at.start(), at.end()))) {
+                results.addAll(claimRules.checkQueries(step, at, write.writeScope(), proofRules(step, write), tables));
             }
         }
         return results;

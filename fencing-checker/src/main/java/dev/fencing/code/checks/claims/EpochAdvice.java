@@ -120,17 +120,12 @@ public final class EpochAdvice {
     private Finding withReturnedEpoch(Finding finding) {
         EpochTypes types = EpochTypes.of(graph.module());
         List<Member> claims = types.claimMethods();
-        return claims.isEmpty() || types.hasTickets() || !claims.stream().allMatch(EpochAdvice::returnsNoEpoch)
+        return claims.isEmpty() || types.hasTickets() || !claims.stream().allMatch(EpochTypes::returnsAtMostCount)
                 ? finding
                 : finding.advising(
                         PathMessages.name(claims.get(0))
                                 + " does not return the epoch. Call it from a new method with @ClaimStatement, in a transaction. If it has changed all its rows,"
                                 + " read each job again by its key, and return those. Let the worker call that method, and pass on its result.");
-    }
-
-    private static boolean returnsNoEpoch(Member claim) {
-        return Set.of("void", "boolean", "Boolean", "int", "Integer")
-                .contains(Names.simple(claim.method().result()));
     }
 
     private static String annotate(Member method, FencedTable table) {
