@@ -725,4 +725,136 @@ abstract class Worker {
             return null;
         }
     }
+
+    static class SetsResultVariable extends Worker {
+        @Scheduled(fixedDelay = 1000) void poll() {
+            for (Job job : claimAll()) {
+                run(job);
+            }
+        }
+
+        void run(Job job) {
+            if (prepare(job) == false) {
+                return;
+            }
+            send(job);
+        }
+
+        boolean prepare(Job job) {
+            boolean isReady = true;
+            if (job.amount() == 0) {
+                jdbc.update("UPDATE jobs SET status = 'pending'" + HELD, job.id(), job.epoch());
+                isReady = false;
+            }
+            return isReady;
+        }
+    }
+
+    static class WrongComparesWithTrue extends Worker {
+        @Scheduled(fixedDelay = 1000) void poll() {
+            for (Job job : claimAll()) {
+                run(job);
+            }
+        }
+
+        void run(Job job) {
+            if (prepare(job) == true) {
+                return;
+            }
+            send(job);
+        }
+
+        boolean prepare(Job job) {
+            boolean isReady = true;
+            if (job.amount() == 0) {
+                // expect: FencedResultIgnored
+                jdbc.update("UPDATE jobs SET status = 'pending'" + HELD, job.id(), job.epoch());
+                isReady = false;
+            }
+            return isReady;
+        }
+    }
+
+    static class WrongResetsResultVariable extends Worker {
+        @Scheduled(fixedDelay = 1000) void poll() {
+            for (Job job : claimAll()) {
+                run(job);
+            }
+        }
+
+        void run(Job job) {
+            if (prepare(job) == false) {
+                return;
+            }
+            send(job);
+        }
+
+        boolean prepare(Job job) {
+            boolean isReady = true;
+            if (job.amount() == 0) {
+                // expect: FencedResultIgnored
+                jdbc.update("UPDATE jobs SET status = 'pending'" + HELD, job.id(), job.epoch());
+                isReady = false;
+            }
+            isReady |= job.id() > 0;
+            return isReady;
+        }
+    }
+
+    static class WrongSetsResultSometimes extends Worker {
+        @Scheduled(fixedDelay = 1000) void poll() {
+            for (Job job : claimAll()) {
+                run(job);
+            }
+        }
+
+        void run(Job job) {
+            if (prepare(job) == false) {
+                return;
+            }
+            send(job);
+        }
+
+        boolean prepare(Job job) {
+            boolean isReady = true;
+            if (job.amount() == 0) {
+                // expect: FencedResultIgnored
+                jdbc.update("UPDATE jobs SET status = 'pending'" + HELD, job.id(), job.epoch());
+                if (job.id() > 0) {
+                    isReady = false;
+                }
+            }
+            return isReady;
+        }
+    }
+
+    static class WrongUsesNullBeforeTest extends Worker {
+        @Scheduled(fixedDelay = 1000) void poll() {
+            for (Job job : claimAll()) {
+                run(job);
+            }
+        }
+
+        void run(Job job) {
+            try {
+                Object input = prepare(job);
+                String text = input.toString();
+                if (input == null) {
+                    return;
+                }
+                send(text);
+            } catch (RuntimeException e) {
+                send(job);
+            }
+        }
+
+        Object prepare(Job job) {
+            if (job.amount() == 0) {
+                // expect: FencedResultIgnored
+                jdbc.update("UPDATE jobs SET status = 'pending'" + HELD, job.id(), job.epoch());
+                return null;
+            }
+            return job;
+        }
+    }
 }

@@ -78,6 +78,10 @@ final class Beans {
         return found.isEmpty() && !DataSources.isDefaultBean(name) ? Optional.empty() : results(found);
     }
 
+    boolean isDeclared(String name) {
+        return declared.stream().anyMatch(each -> hasName(each, name));
+    }
+
     /** Traces the results of methods, which need not declare beans. */
     Optional<Stream<Mention>> results(List<Member> methods) {
         List<Member> pools = declared.stream().filter(Beans::isPool).toList();

@@ -143,7 +143,7 @@ public final class Pools {
     /** Returns the name of the bean from which a library's call gets its pool, or nothing if that is a job's pool. */
     public Optional<String> otherPool(Member member, Expression.Call call) {
         return traceToOtherPool(new Mention(member, executor(graph.body(member), call)), origin -> {})
-                .map(this::beanName);
+                .flatMap(this::beanName);
     }
 
     private Optional<Mention> traceToOtherPool(Mention start, Consumer<Mention> origins) {
@@ -159,8 +159,14 @@ public final class Pools {
         return Optional.empty();
     }
 
-    /** Without a qualifier, Spring selects a bean by the name of the field or parameter. */
-    private String beanName(Mention pool) {
+    /**
+     * Without a qualifier, Spring selects a bean by the name of the field or parameter. If none has that name, the
+     * application starts only while one pool is active, as with profiles, and Boot's templates use that one too.
+     */
+    private Optional<String> beanName(Mention pool) {
+        if (Trees.nameOf(pool.at()).isEmpty()) {
+            return Optional.of(Trees.methodOf(pool.at()));
+        }
         Member member = pool.member();
         int position = graph.parameter(pool);
         Optional<String> qualifier = position >= 0
@@ -170,7 +176,7 @@ public final class Pools {
                         .field(pool.at())
                         .flatMap(known ->
                                 beans.qualifier(known.in(), known.field().annotations()));
-        return qualifier.orElse(pool.at() instanceof Expression.Call call ? call.name() : Trees.nameOf(pool.at()));
+        return qualifier.or(() -> Optional.of(Trees.nameOf(pool.at())).filter(beans::isDeclared));
     }
 
     /** Returns the expressions from which a value gets its pool, or nothing if that is known to be another pool. */

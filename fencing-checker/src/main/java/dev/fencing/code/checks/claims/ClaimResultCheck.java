@@ -168,7 +168,7 @@ final class ClaimResultCheck {
                 read.call().span(),
                 session
                         ? "This query may run on another connection than the claim, and return the epoch of another claim."
-                        : "The epoch is read after the claim may have committed, so a paused worker can get its successor's.",
+                        : "The epoch may be read after the claim has committed, or on another DataSource, so a paused worker can get its successor's.",
                 "Run both statements on one DataSource and in one transaction: in a @Transactional method that other beans call, in a TransactionTemplate, or after setAutoCommit(false) in this method."
                         + " Or let the claim return the epoch, as with RETURNING.");
     }

@@ -52,8 +52,9 @@ record FollowingCode(
         for (Node start : starts) {
             boolean isThrown = start.instruction().code().orElseThrow() instanceof Statement.Throw;
             KnownLiterals after = callResult
-                    .map(result -> before.afterCall(start, call, result))
-                    .orElse(before);
+                    .map(result -> before.withResult(call, result))
+                    .orElse(before)
+                    .after(start);
             returnedBy(start, after).forEach(results::add);
             for (Edge edge : start.edges()) {
                 if (edge.kind() == Edge.Kind.EXCEPTION) {
@@ -73,7 +74,7 @@ record FollowingCode(
             Node node = step.to();
             // A node is visited again only if less is known there.
             KnownLiterals earlier = reached.get(node);
-            KnownLiterals kept = step.known().keptBy(node);
+            KnownLiterals kept = step.known().after(node);
             KnownLiterals known = earlier == null ? kept : earlier.join(kept);
             if (known.equals(earlier)) {
                 continue;

@@ -62,23 +62,50 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
                 .orElse(this);
     }
 
-    /** Returns what is known once a node has run a call that gives a literal. */
-    KnownLiterals afterCall(Node node, Expression call, String result) {
-        KnownLiterals known = with(call.span(), result);
-        Statement code = node.instruction().code().orElseThrow();
-        Optional<LocalVariable> target = Optional.empty();
-        if (code instanceof Statement.Local local
-                && local.initializer().map(Expression::span).equals(Optional.of(call.span()))) {
-            target = Optional.of(syntax.declaredBy(local));
-        } else if (code instanceof Statement.Run run
-                && run.expression() instanceof Expression.Assignment assignment
-                && assignment.operator().equals("=")
-                && assignment.value().span().equals(call.span())) {
-            target = variable(assignment.target());
+    KnownLiterals withResult(Expression call, String literal) {
+        return with(call.span(), literal);
+    }
+
+    /** Returns what is known after a node. Another iteration declares its variables and runs the call again. */
+    KnownLiterals after(Node node) {
+        if (node.instruction() instanceof Instruction.LoopEnd) {
+            return none(syntax);
         }
-        return target.filter(this::changesOnlyInPlace)
-                .map(variable -> known.with(variable.span(), result))
-                .orElse(known);
+        return node.instruction()
+                .code()
+                .map(code -> keptBy(code).assignedBy(code))
+                .orElse(this);
+    }
+
+    /** Code that passes a null on, or calls its method, may throw before it reaches the test. */
+    private KnownLiterals keptBy(Statement code) {
+        Map<Span, String> kept = new HashMap<>(values);
+        Trees.find(code, Expression.Name.class)
+                .filter(use -> syntax.change(use).isPresent()
+                        || (syntax.parent(use).isPresent() && of(use).equals(Optional.of("null"))))
+                .flatMap(use -> variable(use).stream())
+                .forEach(variable -> kept.remove(variable.span()));
+        return new KnownLiterals(syntax, kept);
+    }
+
+    private KnownLiterals assignedBy(Statement code) {
+        if (code instanceof Statement.Local local && local.initializer().isPresent()) {
+            return assigned(syntax.declaredBy(local), local.initializer().get());
+        }
+        return code instanceof Statement.Run run
+                        && run.expression() instanceof Expression.Assignment assignment
+                        && assignment.operator().equals("=")
+                ? variable(assignment.target())
+                        .map(target -> assigned(target, assignment.value()))
+                        .orElse(this)
+                : this;
+    }
+
+    private KnownLiterals assigned(LocalVariable variable, Expression value) {
+        return of(value)
+                .filter(any -> changesOnlyInPlace(variable))
+                .map(literal -> with(variable.span(), literal))
+                .orElse(this);
     }
 
     /** A Kotlin lambda may assign an outer variable whenever it runs. */
@@ -87,19 +114,6 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
                 .filter(use -> syntax.change(use).isPresent())
                 .flatMap(use -> syntax.enclosingClosure(use).stream())
                 .allMatch(closure -> closure.span().contains(variable.span()));
-    }
-
-    /** Returns what a node leaves unchanged. Another iteration declares its variables and runs the call again. */
-    KnownLiterals keptBy(Node node) {
-        if (values.isEmpty() || node.instruction() instanceof Instruction.LoopEnd) {
-            return none(syntax);
-        }
-        Map<Span, String> kept = new HashMap<>(values);
-        node.instruction().code().stream()
-                .flatMap(code -> Trees.find(code, Expression.class))
-                .flatMap(each -> Trees.changedBy(each).flatMap(this::variable).stream())
-                .forEach(variable -> kept.remove(variable.span()));
-        return new KnownLiterals(syntax, kept);
     }
 
     /** Returns what is known on both ways to a node. */
@@ -118,11 +132,10 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
     }
 
     Optional<String> of(Expression value) {
-        if (value instanceof Expression.Operation test) {
-            return comparedWithNull(test)
-                    .flatMap(this::of)
-                    .map(each -> String.valueOf(
-                            each.equals("null") == test.operator().equals("==")));
+        if (value instanceof Expression.Operation test && isComparison(test)) {
+            return of(test.operands().get(0))
+                    .flatMap(left -> of(test.operands().get(1)).map(left::equals))
+                    .map(isEqual -> String.valueOf(isEqual == test.operator().equals("==")));
         }
         return Stream.of("null", "true", "false")
                 .filter(literal -> Trees.isLiteral(value, literal))
@@ -132,8 +145,12 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
                         : variable(value).map(each -> values.get(each.span())));
     }
 
+    private static boolean isComparison(Expression.Operation test) {
+        return test.operator().matches("[=!]=") && test.operands().size() == 2;
+    }
+
     private static Optional<Expression> comparedWithNull(Expression.Operation test) {
-        if (!test.operator().matches("[=!]=") || test.operands().size() != 2) {
+        if (!isComparison(test)) {
             return Optional.empty();
         }
         Expression left = test.operands().get(0);
