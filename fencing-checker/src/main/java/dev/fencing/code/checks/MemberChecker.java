@@ -434,8 +434,7 @@ public final class MemberChecker {
                 .map(variant -> threadSql.check(body, use, variant, notation, knownTableOnly))
                 .toList();
         CheckResult merged = MapperScripts.merged(text, results);
-        CheckResult found = merged.findings().stream().anyMatch(Messages::isIncomplete)
-                        && Expansion.of(use.text()).size() > 1
+        CheckResult found = merged.findings().stream().anyMatch(Messages::isIncomplete) && use.hasSeveralValues()
                 ? ResultMerger.withoutIncomplete(merged)
                 : merged;
         if (use.generated().isEmpty()

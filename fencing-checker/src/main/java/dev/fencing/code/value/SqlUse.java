@@ -117,6 +117,7 @@ public final class SqlUse {
     private List<TableName> among = List.of();
     private List<TableName> beside = List.of();
     private boolean amongAll;
+    private int sampleSize;
 
     private final Rebinding rebinding = new Rebinding();
 
@@ -147,6 +148,14 @@ public final class SqlUse {
 
     public TextExpression text() {
         return text;
+    }
+
+    /** The answer is kept, because the finding of each value asks for it. */
+    public boolean hasSeveralValues() {
+        if (sampleSize == 0) {
+            sampleSize = Expansion.of(text).size();
+        }
+        return sampleSize > 1;
     }
 
     public Span at() {

@@ -37,7 +37,6 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -154,7 +153,7 @@ public record SqlCheck(
             } else if (use.is(SqlUse.Trait.OF_HELPER) && placed.statement().isPresent()) {
                 placed = new FormerWrappers(module).addTo(placed, body, use);
             }
-            if (!placed.edits().isEmpty() && Expansion.of(use.text()).size() > 1) {
+            if (!placed.edits().isEmpty() && use.hasSeveralValues()) {
                 // An edit for one value of the string may miss or break the others.
                 placed = placed.withoutEdits();
             }
