@@ -448,7 +448,7 @@ public final class MemberChecker {
         for (Finding finding : found.findings()) {
             missingConstants
                     .report(finding, use, text)
-                    .flatMap(reported -> inFile.add(body.place(), text.constants(), reported))
+                    .flatMap(reported -> inFile.add(body.place(), use, text.constants(), reported))
                     .ifPresent(allowance -> allowed.put(finding.table().orElse(""), allowance));
         }
         for (WriteSite each : found.sites()) {

@@ -11,6 +11,7 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -98,24 +99,30 @@ public final class FileFindings {
     }
 
     /**
-     * Adds a finding unless the member, its helper, or a constant in its SQL, has an allowance. Returns that allowance
-     * if it is valid.
+     * Adds a finding unless the member, or a constant in its SQL, has an allowance. Returns that allowance if it is
+     * valid.
      */
     public Optional<Allowance> add(EnclosingMember place, Set<String> constants, Finding finding) {
-        List<Allowance> here = new ArrayList<>(place.allowances());
-        constants.forEach(name -> here.addAll(ofField(name)));
-        helperAt(place, new Span(finding.start(), finding.end())).ifPresent(helper -> here.addAll(allowances(helper)));
+        return add(allowances(place, constants), finding);
+    }
+
+    /** The same for a statement. If it is a wrapper that a helper executes, that helper may have the allowance. */
+    public Optional<Allowance> add(EnclosingMember place, SqlUse use, Set<String> constants, Finding finding) {
+        List<Allowance> here = allowances(place, constants);
+        if (use.is(SqlUse.Trait.OF_HELPER) && use.at().contains(new Span(finding.start(), finding.end()))) {
+            CallGraph.of(module).members(file).stream()
+                    .filter(each ->
+                            each.field().isEmpty() && each.method().span().contains(use.at()))
+                    .reduce((outer, inner) -> inner)
+                    .ifPresent(executor -> here.addAll(allowances(executor)));
+        }
         return add(here, finding);
     }
 
-    /** A statement that a caller begins is checked with that caller, but reported in the helper that executes it. */
-    private Optional<Member> helperAt(EnclosingMember place, Span at) {
-        return place.method()
-                .filter(caller -> !caller.span().contains(at))
-                .flatMap(any -> CallGraph.of(module).members(file).stream()
-                        .filter(each ->
-                                each.field().isEmpty() && each.method().span().contains(at))
-                        .reduce((outer, inner) -> inner));
+    private List<Allowance> allowances(EnclosingMember place, Set<String> constants) {
+        List<Allowance> here = new ArrayList<>(place.allowances());
+        constants.forEach(name -> here.addAll(ofField(name)));
+        return here;
     }
 
     /**
