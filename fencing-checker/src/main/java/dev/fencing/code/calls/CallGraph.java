@@ -6,6 +6,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.CallIndex;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.MemberPositions;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -43,6 +44,7 @@ public final class CallGraph {
     private final CompiledCode compiled;
     private final Map<String, Map<String, List<Member>>> dispatched = new HashMap<>();
     private final IdentityHashMap<SourceFile, List<Member>> members = new IdentityHashMap<>();
+    private final IdentityHashMap<SourceFile, MemberPositions> positions = new IdentityHashMap<>();
     private final Map<String, Boolean> application = new HashMap<>();
     private final IdentityHashMap<Method, TypedBody> bodies = new IdentityHashMap<>();
     private final Map<String, Map<String, List<Member>>> declared = new HashMap<>();
@@ -101,6 +103,11 @@ public final class CallGraph {
                 key -> module.mentions().members(file).stream()
                         .filter(each -> !isGenerated(each))
                         .toList());
+    }
+
+    /** Returns the search for the {@linkplain #members(SourceFile) member} around a position of a file. */
+    public MemberPositions positions(SourceFile file) {
+        return positions.computeIfAbsent(file, key -> new MemberPositions(members(file)));
     }
 
     /** Returns the members of all sources. */

@@ -3,6 +3,7 @@ package dev.fencing.code.entity;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.DerivedQuery;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
@@ -157,7 +158,7 @@ public record LateLocks(CallGraph graph) {
 
     /** Spring Data joins an association for a nested property, for an order by one, and for a projection. */
     private boolean derivesPlainQuery(Member method, Entity entity) {
-        String[] parts = method.method().name().split("(?:OrderBy|By|And|Or|Asc|Desc)(?=\\p{Lu})", -1);
+        String[] parts = DerivedQuery.splitAtKeywords(method.method().name());
         String result = new TypeScope(graph.module(), method)
                 .result(method.method())
                 .content()

@@ -2,7 +2,6 @@ package dev.fencing.code.library;
 
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** How the database libraries run statements on connections. */
@@ -164,15 +163,6 @@ public final class StatementApis {
     /** Whether a mapper with this annotation, given by its simple name, keeps results between transactions. */
     public static boolean cachesQueries(String annotation) {
         return annotation.startsWith("CacheNamespace");
-    }
-
-    /** Returns the attributes that a derived query compares. One with another operator is not that of any entity. */
-    public static List<String> derivedEqualities(String method) {
-        Matcher name =
-                Pattern.compile("(?:find|read|get|query)\\w*?By(\\p{Lu}\\w*)").matcher(method);
-        return !name.matches() || name.group(1).matches(".*Or\\p{Lu}.*")
-                ? List.of()
-                : List.of(name.group(1).split("And(?=\\p{Lu})", -1));
     }
 
     /** Whether a library implements the interfaces that extend this type. */

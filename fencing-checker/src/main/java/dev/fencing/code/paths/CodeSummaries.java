@@ -20,7 +20,6 @@ import dev.fencing.sql.StatementDigest;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -34,7 +33,6 @@ import java.util.stream.Stream;
 public final class CodeSummaries {
 
     private final CallGraph graph;
-    private final IdentityHashMap<SourceFile, NavigableMap<Integer, Member>> members = new IdentityHashMap<>();
     private final IdentityHashMap<BodySyntax, NavigableMap<Integer, List<Expression>>> expressions =
             new IdentityHashMap<>();
 
@@ -209,16 +207,6 @@ public final class CodeSummaries {
     }
 
     private Optional<Member> member(SourceFile file, int position) {
-        return Optional.ofNullable(members.computeIfAbsent(
-                                file,
-                                key -> graph.members(file).stream()
-                                        .collect(Collectors.toMap(
-                                                each -> each.method().span().start(),
-                                                each -> each,
-                                                (one, other) -> one,
-                                                TreeMap::new)))
-                        .floorEntry(position))
-                .map(Map.Entry::getValue)
-                .filter(each -> position <= each.method().span().end());
+        return graph.positions(file).firstOfNearest(new Span(position, position));
     }
 }

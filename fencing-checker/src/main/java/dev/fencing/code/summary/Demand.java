@@ -3,6 +3,7 @@ package dev.fencing.code.summary;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.MemberPositions;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
@@ -248,8 +249,8 @@ public final class Demand {
 
     private boolean usesExport(Expression expression, SourceFile file) {
         return exports.has(Exports.name(expression))
-                && module.mentions().members(file).stream()
-                        .filter(member -> member.method().span().contains(expression.span()))
+                && new MemberPositions(module.mentions().members(file))
+                        .around(expression.span())
                         .findFirst()
                         .map(member -> exports.isUsed(member, expression))
                         .orElse(true);

@@ -2,6 +2,7 @@ package dev.fencing.code.survey;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.DerivedQuery;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Member;
@@ -20,8 +21,7 @@ import java.util.regex.Pattern;
 
 /** Reads the conditions that have no SQL: those of Spring Data's derived queries, of MyBatis-Plus and of Querydsl. */
 record BuiltConditions(CallGraph graph) {
-    private static final Pattern DERIVED =
-            Pattern.compile("(?:find|read|get|query|stream|delete|remove)\\w*?By(\\w+?)(?:OrderBy\\w+)?");
+
     private static final Pattern PART =
             Pattern.compile("(\\w+?)(?:Is)?(Before|LessThanEqual|LessThan|NotNull|Null|True|False|Between|In|Equals|)");
 
@@ -29,10 +29,12 @@ record BuiltConditions(CallGraph graph) {
     record Step(Entity entity, ColumnTest test, Span span) {}
 
     List<ColumnTest> derived(Member method, Entity entity) {
-        Matcher name = DERIVED.matcher(method.method().name());
+        List<String> parts = DerivedQuery.ofLikelyQuery(method.method().name())
+                .map(DerivedQuery::parts)
+                .orElse(List.of());
         List<ColumnTest> tests = new ArrayList<>();
         int next = 0;
-        for (String text : name.matches() ? name.group(1).split("(?<=.)(?:And|Or)(?=[A-Z])", -1) : new String[0]) {
+        for (String text : parts) {
             Matcher part = PART.matcher(text);
             if (!part.matches()) {
                 return List.of();

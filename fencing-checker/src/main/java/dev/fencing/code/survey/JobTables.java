@@ -9,6 +9,7 @@ import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.MemberPositions;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
@@ -159,8 +160,8 @@ final class JobTables {
         Span at = new Span(update.start(), update.start());
         return update.method()
                 .map(name -> byName.getOrDefault(name, List.of()).stream())
-                .orElseGet(() -> byFile.getOrDefault(update.path(), List.of()).stream()
-                        .filter(each -> each.method().span().contains(at))
+                .orElseGet(() -> new MemberPositions(byFile.getOrDefault(update.path(), List.of()))
+                        .around(at)
                         .limit(1))
                 .flatMap(member -> uses(member, at).stream())
                 .toList();

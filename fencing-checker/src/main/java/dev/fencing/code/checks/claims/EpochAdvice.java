@@ -24,7 +24,6 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,10 +66,8 @@ public final class EpochAdvice {
     public CheckResult apply(SourceFile file, CheckResult result) {
         return Results.map(
                 result,
-                finding -> graph.members(file).stream()
-                        .filter(member -> member.method().span().contains(new Span(finding.start(), finding.start())))
-                        .max(Comparator.comparingInt(
-                                member -> member.method().span().start()))
+                finding -> graph.positions(file)
+                        .innermost(new Span(finding.start(), finding.start()))
                         .map(member -> requests.apply(finding, member).orElseGet(() -> apply(finding, member)))
                         .orElse(finding));
     }

@@ -3,6 +3,7 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.DerivedQuery;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
@@ -108,15 +109,15 @@ record GeneratedQuery(
 
     /** Returns the columns of a derived query such as {@code findByIdInAndStatus}. Any other is given its key. */
     private static List<String> criteria(Expression.Call call, ClaimTable table) {
-        if (!call.name().contains("By")) {
-            return table.keyColumns();
-        }
-        String condition = call.name().replaceFirst("OrderBy.*", "").replaceFirst(".*?By", "");
-        return condition.matches(".*Or[A-Z].*")
-                ? List.of()
-                : Stream.of(condition.split("And(?=[A-Z])", -1))
-                        .map(each -> Names.snakeCase(Names.property("get" + each.replaceFirst("In$|(?<=^Id)s$", ""))))
-                        .toList();
+        return DerivedQuery.ofKnownQuery(call.name())
+                .map(query -> query.requiredParts().stream()
+                        .map(GeneratedQuery::column)
+                        .toList())
+                .orElseGet(table::keyColumns);
+    }
+
+    private static String column(String part) {
+        return Names.snakeCase(Names.property("get" + part.replaceFirst("In$|(?<=^Id)s$", "")));
     }
 
     private RowKeys keys() {

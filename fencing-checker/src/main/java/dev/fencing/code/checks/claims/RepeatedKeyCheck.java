@@ -161,8 +161,9 @@ public final class RepeatedKeyCheck {
                 .indexOf(at);
         return position >= 0
                 ? graph.arguments(member, position)
-                : graph.members(member.in().file()).stream()
-                        .filter(each -> each.hasBody() && each.method().span().contains(at))
+                : graph.positions(member.in().file())
+                        .around(at)
+                        .filter(Member::hasBody)
                         .flatMap(each -> summaries
                                 .body(module.methods().callee(each))
                                 .flatMap(body -> new ClaimValues(body).traced())

@@ -2,8 +2,8 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.library.DerivedQuery;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -87,10 +87,12 @@ public record TicketFinders(DeclaredSql declared, Declarations entities) {
     /** {@code findByStatusAndTicket}. An operator, as in {@code IdBetween}, would shift the parameters. */
     private Optional<Integer> derived(Member member, String row) {
         ProgramIndex module = declared.module();
-        List<Optional<KnownField>> attributes =
-                StatementApis.derivedEqualities(member.method().name().split("OrderBy", -1)[0]).stream()
-                        .map(each -> module.fieldSignature(row, Names.property("get" + each)))
-                        .toList();
+        List<Optional<KnownField>> attributes = DerivedQuery.ofFinder(
+                        member.method().name())
+                .stream()
+                .flatMap(query -> query.requiredParts().stream())
+                .map(each -> module.fieldSignature(row, Names.property("get" + each)))
+                .toList();
         boolean isDerived = new Repositories(module)
                         .entity(StaticType.of(member.className()))
                         .filter(entity -> entity.name().equals(row))

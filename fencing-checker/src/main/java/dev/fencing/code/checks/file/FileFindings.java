@@ -110,10 +110,9 @@ public final class FileFindings {
     public Optional<Allowance> add(EnclosingMember place, SqlUse use, Set<String> constants, Finding finding) {
         List<Allowance> here = allowances(place, constants);
         if (use.is(SqlUse.Trait.OF_HELPER) && use.at().contains(new Span(finding.start(), finding.end()))) {
-            CallGraph.of(module).members(file).stream()
-                    .filter(each ->
-                            each.field().isEmpty() && each.method().span().contains(use.at()))
-                    .reduce((outer, inner) -> inner)
+            CallGraph.of(module)
+                    .positions(file)
+                    .methodAround(use.at())
                     .ifPresent(executor -> here.addAll(allowances(executor)));
         }
         return add(here, finding);

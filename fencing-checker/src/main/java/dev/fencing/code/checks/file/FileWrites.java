@@ -6,6 +6,7 @@ import dev.fencing.code.paths.Pools;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.MemberPositions;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
@@ -19,10 +20,8 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Collects the writes of a file that are judged by the paths that lead to them. */
@@ -32,7 +31,7 @@ public final class FileWrites {
 
     private final OrmAnalysis orm;
     private final CallGraph graph;
-    private final NavigableMap<Integer, Member> members = new TreeMap<>();
+    private final MemberPositions members;
     private final Map<Span, Optional<Mention>> places = new HashMap<>();
     private final IdentityHashMap<Expression, Reach> reaches = new IdentityHashMap<>();
     private final Set<Member> indexed = new HashSet<>();
@@ -43,7 +42,7 @@ public final class FileWrites {
     public FileWrites(OrmAnalysis orm, SourceFile file) {
         this.orm = orm;
         this.graph = orm.graph();
-        graph.members(file).forEach(member -> members.put(member.method().span().start(), member));
+        this.members = graph.positions(file);
     }
 
     public List<Write> in(Member member) {
@@ -53,11 +52,7 @@ public final class FileWrites {
     /** Returns the member at a position with its innermost expression there. A class's annotations are in none. */
     public Optional<Mention> at(Span span) {
         return places.computeIfAbsent(
-                span,
-                key -> Optional.ofNullable(members.floorEntry(span.start()))
-                        .map(Map.Entry::getValue)
-                        .filter(member -> member.method().span().contains(span))
-                        .map(member -> new Mention(member, innermost(member, span))));
+                span, key -> members.lastOfNearest(span).map(member -> new Mention(member, innermost(member, span))));
     }
 
     /** Returns how the member of a write sees it. */

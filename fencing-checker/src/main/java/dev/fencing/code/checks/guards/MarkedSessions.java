@@ -151,8 +151,7 @@ public final class MarkedSessions implements UnmarkedWriters {
                 .filter(each -> each.field().span().contains(at))
                 .findFirst();
         return field.map(each -> new Usages(module).reads(each).map(Mention::member))
-                .orElseGet(() -> graph.members(file).stream()
-                        .filter(member -> member.method().span().contains(at)));
+                .orElseGet(() -> graph.positions(file).around(at));
     }
 
     /** A mark belongs to a thread, so it does not apply to a task, unless the task sets its own. */

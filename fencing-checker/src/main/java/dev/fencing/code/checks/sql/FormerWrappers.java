@@ -113,9 +113,9 @@ public record FormerWrappers(ProgramIndex module) {
 
     /** Returns a write as it was reported: in the method that executes it, which may be a helper of this one. */
     private Optional<CallPaths.Write> write(MethodState body, SqlUse use, String table) {
-        return CallGraph.of(module).members(body.file()).stream()
-                .filter(each -> each.field().isEmpty() && each.method().span().contains(use.at()))
-                .reduce((outer, inner) -> inner)
+        return CallGraph.of(module)
+                .positions(body.file())
+                .methodAround(use.at())
                 .map(member -> {
                     EnclosingMember place = body.place().member().equals(Optional.of(member))
                             ? body.place()

@@ -1,24 +1,21 @@
 package dev.fencing.code.models.orm;
 
+import dev.fencing.code.library.DerivedQuery;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Method;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Translates the name of a Spring Data method, such as {@code findByStatusAndLeaseUntilBefore}, into a JPQL condition
  * on {@code e}.
  */
 final class DerivedConditions {
-    private static final Pattern NAME =
-            Pattern.compile("(?:find|read|get|query|delete|remove)\\w*?By(\\p{Lu}\\w*?)(?:OrderBy\\p{Lu}\\w*)?");
+
     private static final Map<String, String> OPERATORS = Map.ofEntries(
             Map.entry("", "= ?"),
             Map.entry("Equals", "= ?"),
@@ -43,14 +40,13 @@ final class DerivedConditions {
      * nothing.
      */
     static Optional<String> of(Method method, Predicate<String> isAttribute) {
-        Matcher name = NAME.matcher(method.name());
-        if (!name.matches()) {
+        Optional<DerivedQuery> query = DerivedQuery.ofFinderOrDelete(method.name());
+        if (query.isEmpty()) {
             return Optional.empty();
         }
-        String[] pieces = Stream.of(name.group(1).split("Or(?=\\p{Lu})", -1))
-                .map(each -> Stream.of(each.split("And(?=\\p{Lu})", -1))
-                        .map(part -> test(part, isAttribute))
-                        .collect(Collectors.joining(" AND ")))
+        String[] pieces = query.get().alternatives().stream()
+                .map(parts ->
+                        parts.stream().map(part -> test(part, isAttribute)).collect(Collectors.joining(" AND ")))
                 .collect(Collectors.joining(" OR "))
                 .split("\\?", -1);
         long values = method.parameters().stream()
