@@ -1,12 +1,11 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.cfg.Taint;
-import dev.fencing.code.checks.sql.FormerPlaces;
+import dev.fencing.code.checks.former.FormerClaimReports;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.results.ResultAnalysis;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.BodyCalls;
@@ -100,21 +99,6 @@ final class ClaimResultCheck {
         }
     }
 
-    /** Release 0.9.0 could not follow the epoch that JdbcClient reads, and rejected it where it is used. */
-    private void reportQuery(Span query, String message, String fix) {
-        BodySyntax syntax = body.types().syntax();
-        body.problems()
-                .add(new Problem(Rule.UnfencedClaim, query, message, fix)
-                        .formerly(syntax.calls().stream()
-                                .filter(call -> call.span().contains(query))
-                                .flatMap(syntax::withUses)
-                                .map(use -> new FormerPlaces(body.module())
-                                        .ofCode(
-                                                Rule.EpochNotFromClaim,
-                                                body.types().member(),
-                                                use.span()))));
-    }
-
     private void checkWon(List<ClaimPath> results) {
         Comparator<Span> order = Comparator.comparingInt(Span::start);
         Optional<Span> query = results.stream()
@@ -153,6 +137,11 @@ final class ClaimResultCheck {
                                         ? "The loser of this statement gets a count of 1 too. Create the row with INSERT IGNORE or ON CONFLICT DO NOTHING, and claim it with an UPDATE whose WHERE clause requires it to be free."
                                         : "Return or collect each job directly after its own claim, as in: if (rows == 1) return job;"
                                                 + " On every other path, such as after the last retry or a duplicate key, throw or return no job."));
+    }
+
+    private void reportQuery(Span query, String message, String fix) {
+        Problem problem = new Problem(Rule.UnfencedClaim, query, message, fix);
+        body.problems().add(problem.formerly(FormerClaimReports.ofEpochQuery(body, query)));
     }
 
     private void checkReadBack(List<ClaimSteps.Claim> before, ClaimSteps.Read read) {

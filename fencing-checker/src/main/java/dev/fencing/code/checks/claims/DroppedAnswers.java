@@ -1,13 +1,10 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.DeclaredSql;
-import dev.fencing.code.checks.sql.FormerPlaces;
+import dev.fencing.code.checks.former.FormerClaimReports;
 import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.Locks;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
 import dev.fencing.code.results.ResultAnalysis;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.CallSite;
@@ -20,7 +17,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
-import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import java.util.ArrayList;
@@ -66,32 +62,9 @@ record DroppedAnswers(
                                         call.span(),
                                         "The count of this update is not tested, so the work after it also runs if the holder or another reaper was faster.",
                                         "Do that work only if the count is 1.")
-                                .formerly(reportsOfEpoch(call)));
+                                .formerly(FormerClaimReports.ofReaperCall(body, call, declared, summaries)));
             }
         }
-    }
-
-    /** Release 0.9.0 rejected the epoch that a reaper passes on, either at the call or at the statement. */
-    private Stream<CallPaths.Write> reportsOfEpoch(Expression call) {
-        FormerPlaces former = new FormerPlaces(body.module());
-        Member reaper = body.place().member().orElseThrow();
-        Stream<Member> helpers = call instanceof Expression.Call direct
-                ? CallGraph.of(body.module()).body(reaper).targets(direct).stream()
-                        .flatMap(former::withCallees)
-                : Stream.empty();
-        Stream<CallPaths.Write> statements = helpers.flatMap(helper -> {
-            Callee callee = body.module().methods().callee(helper);
-            return Stream.concat(
-                            declared.uses(callee).stream(),
-                            summaries.body(callee).stream().flatMap(each -> each.uses().stream()))
-                    .flatMap(use -> EpochTypes.of(body.module()).tables().stream()
-                            .map(table -> former.ofStatement(
-                                    Rule.EpochNotFromClaim,
-                                    helper,
-                                    use,
-                                    table.name().toString())));
-        });
-        return Stream.concat(Stream.of(former.ofCode(Rule.EpochNotFromClaim, reaper, call.span())), statements);
     }
 
     private boolean isOfLock(Expression call) {

@@ -2,7 +2,7 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.sql.FormerPlaces;
+import dev.fencing.code.checks.former.FormerClaimReports;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -67,15 +67,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         List<Allowance> allowances = body.place().allowances();
         if (tables.isEmpty()
                 || !tables.stream().allMatch(table -> allowances.stream().anyMatch(each -> each.covers(table)))) {
-            // While its statuses were not known, the statement itself was reported.
-            body.problems()
-                    .add(problem.formerly(tables.stream()
-                            .map(table -> new FormerPlaces(body.module())
-                                    .ofStatement(
-                                            Rule.UnfencedClaim,
-                                            body.place().member().orElseThrow(),
-                                            use,
-                                            table.toString()))));
+            body.problems().add(problem.formerly(FormerClaimReports.ofRepeatedTicket(body, use, tables)));
             return;
         }
         for (TableName table : tables) {

@@ -5,7 +5,7 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.sql.FormerPlaces;
+import dev.fencing.code.checks.former.FormerClaimReports;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
@@ -23,7 +23,6 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
@@ -46,6 +45,11 @@ import org.jspecify.annotations.Nullable;
  * earlier.
  */
 public final class WorkerCallCheck {
+
+    private static final ClaimSteps.Search<Boolean> CHANGES_HELD_ROWS =
+            (statements, text, context) -> List.of(statements.changesHeldRows(text, context));
+    private static final ClaimSteps.Search<Boolean> ENDS_ANY_CLAIM =
+            (statements, text, context) -> List.of(statements.endsAnyClaimOfKey(text, context));
 
     private final CallGraph graph;
     private final Declarations declarations;
@@ -93,29 +97,11 @@ public final class WorkerCallCheck {
                                 call.isWatchdog()
                                         ? "Give the task a statement of its own that requires an expired lease. If it means to end any claim, put @NonJobWriter on this method."
                                         : "Give the worker a statement of its own that compares the claim's epoch, and test its count."));
-                findings.add(
-                        findings.allowances(member),
-                        problem.in(file)
-                                .through(Indirection.ofFormer(Indirection.Role.FORMER_WRITES, statements(call))));
+                Optional<Indirection> former = FormerClaimReports.ofWriterCall(
+                        graph.module(), call.link().callee(), call.table(), each -> uses(each, CHANGES_HELD_ROWS));
+                findings.add(findings.allowances(member), problem.in(file).through(former));
             }
         }
-    }
-
-    /** Release 0.9.0 allowed a {@code @NonJobWriter} no upsert, and reported that statement instead of the call. */
-    private Stream<CallPaths.Write> statements(Call call) {
-        FormerPlaces former = new FormerPlaces(graph.module());
-        ClaimSteps.Search<Boolean> changes =
-                (statements, text, context) -> List.of(statements.changesHeldRows(text, context));
-        return Budget.separately(() -> former.withCallees(call.link().callee())
-                        .flatMap(member -> uses(member, changes)
-                                .map(use -> former.ofStatement(
-                                        Rule.UnfencedAcknowledgement,
-                                        member,
-                                        use,
-                                        call.table().toString())))
-                        .toList())
-                .stream()
-                .flatMap(List::stream);
     }
 
     private Map<Member, List<Call>> calls() {
@@ -130,17 +116,11 @@ public final class WorkerCallCheck {
                         .filter(each -> new Roles(graph.module())
                                 .nonJobTables(each).keySet().stream().anyMatch(table.name()::matches))
                         // The annotation of a class is also on methods that only read, or that need no such freedom.
-                        .filter(each -> !JobCode.of(graph.module()).hasClaim(each)
-                                && has(
-                                        each,
-                                        (statements, text, context) ->
-                                                List.of(statements.changesHeldRows(text, context))))
+                        .filter(each -> !JobCode.of(graph.module()).hasClaim(each) && has(each, CHANGES_HELD_ROWS))
                         .toList();
                 nearest(writers, this::isOfWorker).forEach(link -> found.add(new Call(link, table.name(), false)));
                 List<Member> ending = writers.stream()
-                        .filter(each -> has(
-                                each,
-                                (statements, text, context) -> List.of(statements.endsAnyClaimOfKey(text, context))))
+                        .filter(each -> has(each, ENDS_ANY_CLAIM))
                         .toList();
                 nearest(ending, link -> isOfWorker(link) || isOfTimer(link)).stream()
                         .filter(link -> !isOfWorker(link))

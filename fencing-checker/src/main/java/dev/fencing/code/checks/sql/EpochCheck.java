@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.sql;
 
 import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.former.FormerReports;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -5,6 +5,8 @@ import dev.fencing.code.checks.entities.JobFence;
 import dev.fencing.code.checks.entities.SaveCheck;
 import dev.fencing.code.checks.file.BoundTickets;
 import dev.fencing.code.checks.file.StatementParameters;
+import dev.fencing.code.checks.former.FormerReports;
+import dev.fencing.code.checks.former.FormerWrappers;
 import dev.fencing.code.library.Library;
 import dev.fencing.code.models.builders.BuilderAdvice;
 import dev.fencing.code.models.mybatis.MapperScripts;

@@ -1,4 +1,4 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.code.checks.former;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
@@ -40,7 +40,7 @@ public record FormerWrappers(ProgramIndex module) {
             Set.of(Rule.FencedResultIgnored, Rule.FencedOutSwallowed, Rule.EpochNotFromClaim);
 
     /** Returns a finding about a wrapper's statement with the digest by which baselines know it. */
-    Finding addTo(Finding finding, MethodState body, SqlUse use) {
+    public Finding addTo(Finding finding, MethodState body, SqlUse use) {
         Finding known = statement(body.place(), use.at()).map(finding::about).orElseGet(finding::withoutStatement);
         if (finding.rule() == Rule.UnfencedAcknowledgement) {
             return known;
@@ -83,7 +83,7 @@ public record FormerWrappers(ProgramIndex module) {
         Stream<Member> callees = body.syntax().calls().stream()
                 .filter(call -> isThere.test(call.span()))
                 .flatMap(call -> body.targets(call).stream())
-                .flatMap(new FormerReports(module)::withCallees)
+                .flatMap(new FormerPlaces(module)::withCallees)
                 .distinct();
         return Stream.concat(
                         writes(member, isThere, summaries),

@@ -1,9 +1,7 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.code.checks.former;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.dataflow.EpochObjects;
@@ -27,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,10 +32,10 @@ import java.util.stream.Stream;
  * Keeps a build green that has accepted the making of an object with another epoch than the claim's. Releases up to
  * 0.7.0 reported that, instead of the code that presents the epoch.
  */
-record FormerReports(ProgramIndex module) {
+public record FormerReports(ProgramIndex module) {
 
     /** Returns a finding about an epoch with the places at which it was reported, for the baseline. */
-    Finding addTo(Finding finding, Source epoch, MethodState body) {
+    public Finding addTo(Finding finding, Source epoch, MethodState body) {
         List<Member> places = Origins.foreignType(epoch).stream()
                 .flatMap(this::types)
                 .flatMap(this::places)
@@ -50,7 +47,7 @@ record FormerReports(ProgramIndex module) {
         Set<Member> candidates = new HashSet<>(places);
         body.place().member().ifPresent(candidates::add);
         List<CallPaths.Write> makers = body.place().member().stream()
-                .flatMap(this::withCallees)
+                .flatMap(new FormerPlaces(module)::withCallees)
                 .filter(each -> candidates.contains(each) && !isSuppressed(each))
                 .flatMap(this::makers)
                 .toList();
@@ -63,19 +60,6 @@ record FormerReports(ProgramIndex module) {
 
     private boolean isSuppressed(Member member) {
         return Suppressions.cover(CallGraph.of(module).annotations(member), Rule.EpochNotFromClaim);
-    }
-
-    /** Returns a member with all that it reaches, apart from the claims. */
-    Stream<Member> withCallees(Member start) {
-        Predicate<Member> isFollowed = each -> !each.isCompiled() && !new EpochResults(module).isClaimMethod(each);
-        Set<Member> reached =
-                Worklist.closure(Stream.of(start).filter(isFollowed).toList(), next -> {
-                    TypedBody body = CallGraph.of(module).body(next);
-                    return body.syntax().calls().stream()
-                            .flatMap(call -> body.targets(call).stream())
-                            .filter(isFollowed);
-                });
-        return reached.stream();
     }
 
     /** Returns where a member gives a constructor or factory an epoch that is not the claim's. */

@@ -1,6 +1,9 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.code.checks.former;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.dataflow.EpochResults;
 import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -16,7 +19,9 @@ import dev.fencing.sql.StatementDigest;
 import dev.fencing.text.Expansion;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,12 +29,12 @@ import java.util.stream.Stream;
 public record FormerPlaces(ProgramIndex module) {
 
     /** Returns a report about the code at a range, which names no table. */
-    public CallPaths.Write ofCode(Rule rule, Member member, Span at) {
+    CallPaths.Write ofCode(Rule rule, Member member, Span at) {
         return of(rule, member, at, "", Optional.empty(), CodeSummaries.name(member));
     }
 
     /** Returns a report about a statement. That of a constant was made at its declaration, so it names no member. */
-    public CallPaths.Write ofStatement(Rule rule, Member member, SqlUse use, String table) {
+    CallPaths.Write ofStatement(Rule rule, Member member, SqlUse use, String table) {
         boolean isInPlace = Expansion.of(use.text()).stream()
                 .allMatch(text -> text.constants().isEmpty());
         return of(
@@ -59,8 +64,16 @@ public record FormerPlaces(ProgramIndex module) {
     }
 
     /** Returns a member with all that it reaches, apart from the claims. */
-    public Stream<Member> withCallees(Member start) {
-        return new FormerReports(module).withCallees(start);
+    Stream<Member> withCallees(Member start) {
+        Predicate<Member> isFollowed = each -> !each.isCompiled() && !new EpochResults(module).isClaimMethod(each);
+        Set<Member> reached =
+                Worklist.closure(Stream.of(start).filter(isFollowed).toList(), next -> {
+                    TypedBody body = CallGraph.of(module).body(next);
+                    return body.syntax().calls().stream()
+                            .flatMap(call -> body.targets(call).stream())
+                            .filter(isFollowed);
+                });
+        return reached.stream();
     }
 
     /**

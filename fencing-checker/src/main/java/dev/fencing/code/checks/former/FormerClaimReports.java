@@ -1,0 +1,90 @@
+package dev.fencing.code.checks.former;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Indirection;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.TableName;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Lists what release 0.9.0 reported in the place of a finding about a claim table. */
+public final class FormerClaimReports {
+    private FormerClaimReports() {}
+
+    /**
+     * For a query in a claim method. 0.9.0 could not follow the epoch that JdbcClient reads, and rejected it where it
+     * is used.
+     */
+    public static Stream<CallPaths.Write> ofEpochQuery(MethodState body, Span query) {
+        FormerPlaces places = new FormerPlaces(body.module());
+        BodySyntax syntax = body.types().syntax();
+        return syntax.calls().stream()
+                .filter(call -> call.span().contains(query))
+                .flatMap(syntax::withUses)
+                .map(use -> places.ofCode(Rule.EpochNotFromClaim, body.types().member(), use.span()));
+    }
+
+    /** For a ticket that may repeat. 0.9.0 reported the statement itself if it did not know its statuses. */
+    public static Stream<CallPaths.Write> ofRepeatedTicket(MethodState body, SqlUse claim, List<TableName> tables) {
+        FormerPlaces places = new FormerPlaces(body.module());
+        return tables.stream()
+                .map(table -> places.ofStatement(
+                        Rule.UnfencedClaim, body.place().member().orElseThrow(), claim, table.toString()));
+    }
+
+    /**
+     * For a reaper's untested count. 0.9.0 rejected the epoch that a reaper passes on, either at the call or at the
+     * statement.
+     */
+    public static Stream<CallPaths.Write> ofReaperCall(
+            MethodState body, Expression call, DeclaredSql declared, MethodSummaries summaries) {
+        ProgramIndex module = body.module();
+        FormerPlaces places = new FormerPlaces(module);
+        Member reaper = body.place().member().orElseThrow();
+        Stream<Member> helpers = call instanceof Expression.Call direct
+                ? CallGraph.of(module).body(reaper).targets(direct).stream().flatMap(places::withCallees)
+                : Stream.empty();
+        Stream<CallPaths.Write> statements = helpers.flatMap(helper -> {
+            Callee callee = module.methods().callee(helper);
+            Stream<SqlUse> uses = Stream.concat(
+                    declared.uses(callee).stream(),
+                    summaries.body(callee).stream().flatMap(each -> each.uses().stream()));
+            return uses.flatMap(use -> EpochTypes.of(module).tables().stream()
+                    .map(table -> places.ofStatement(
+                            Rule.EpochNotFromClaim, helper, use, table.name().toString())));
+        });
+        return Stream.concat(Stream.of(places.ofCode(Rule.EpochNotFromClaim, reaper, call.span())), statements);
+    }
+
+    /**
+     * For a worker's call of a {@code @NonJobWriter}. 0.9.0 allowed such a writer no upsert, and reported that
+     * statement instead of the call.
+     *
+     * @param changes gives the statements with which a member may change a job that a worker holds
+     */
+    public static Optional<Indirection> ofWriterCall(
+            ProgramIndex module, Member writer, TableName table, Function<Member, Stream<SqlUse>> changes) {
+        FormerPlaces places = new FormerPlaces(module);
+        Function<Member, Stream<CallPaths.Write>> reportsIn = member -> changes.apply(member)
+                .map(use -> places.ofStatement(Rule.UnfencedAcknowledgement, member, use, table.toString()));
+        List<CallPaths.Write> reports = Budget.separately(
+                        () -> places.withCallees(writer).flatMap(reportsIn).toList())
+                .orElse(List.of());
+        return Indirection.ofFormer(Indirection.Role.FORMER_WRITES, reports.stream());
+    }
+}

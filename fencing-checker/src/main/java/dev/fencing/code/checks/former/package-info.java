@@ -1,0 +1,20 @@
+/**
+ * Describes what earlier releases reported in the place of today's findings, so that their baselines still accept the
+ * same code. A check first decides its finding, and then asks this package for the earlier reports.
+ * {@code baseline.Reclassified} matches those with the entries. Stored baselines contain their hashes, so the results
+ * must not change.
+ *
+ * <ul>
+ *   <li>{@link FormerReports}: up to 0.7.0, a wrong epoch was reported where its object was made.
+ *   <li>{@link FormerWrappers}: up to 0.9.0, a MyBatis-Plus wrapper was not followed through a helper.
+ *   <li>{@link FormerClaimReports}: 0.9.0 reported some faults of claims under another rule or at another place.
+ *   <li>{@link FormerPlaces} builds such a report, and limits it to the jobs that run the code.
+ * </ul>
+ *
+ * <p>Two switches in lower layers serve the same purpose: {@code Evaluation.followsWrappers} and
+ * {@code ClaimEntity.withQualifiedLiterals}.
+ */
+@NullMarked
+package dev.fencing.code.checks.former;
+
+import org.jspecify.annotations.NullMarked;
