@@ -1,0 +1,83 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.claims.WorkerCallCheck;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.jobs.JobStartCheck;
+import dev.fencing.code.checks.paths.PathCheck;
+import dev.fencing.code.checks.paths.UnreadCodeCheck;
+import dev.fencing.code.commit.WorkerFaults;
+import dev.fencing.code.paths.StoredStatements;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.Rule;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Runs the checks of a file that follow calls into other files, such as those of the paths from jobs to writes. */
+public final class CrossFileChecker {
+    private final CallGraph graph;
+    private final ProgramWrites writes;
+    private final PathCheck pathCheck;
+    private final UnreadCodeCheck unreadCode;
+    private final JobStartCheck jobStarts;
+    private final WorkerCallCheck workerCalls;
+    private final WorkerFaults workerFaults;
+    private final boolean followsPaths;
+    private final Map<String, List<EntryPoint>> entryPoints = new TreeMap<>();
+
+    public CrossFileChecker(
+            CallGraph graph,
+            ProgramWrites writes,
+            PathCheck pathCheck,
+            UnreadCodeCheck unreadCode,
+            JobStartCheck jobStarts,
+            WorkerCallCheck workerCalls,
+            WorkerFaults workerFaults,
+            boolean followsPaths) {
+        this.graph = graph;
+        this.writes = writes;
+        this.pathCheck = pathCheck;
+        this.unreadCode = unreadCode;
+        this.jobStarts = jobStarts;
+        this.workerCalls = workerCalls;
+        this.workerFaults = workerFaults;
+        this.followsPaths = followsPaths;
+    }
+
+    /** Adds its findings to those of {@link FileChecker}, and returns all of them. */
+    public CheckResult check(SourceFile file, FileChecker.LocalResult local) {
+        StoredStatements statements = writes.stored();
+        writes.requireCollected(file);
+        FileFindings findings = local.findings();
+        if (followsPaths || local.callsOtherModule()) {
+            entryPoints.put(file.path(), pathCheck.check(file, findings));
+        }
+        unreadCode.check(file, findings);
+        graph.members(file).stream()
+                .flatMap(statements::executedIn)
+                .forEach(call -> findings.withdraw(Rule.UnverifiableSql, call));
+        jobStarts.check(file, findings);
+        workerCalls.check(file, findings);
+        for (Member member : graph.members(file)) {
+            workerFaults
+                    .in(member)
+                    .forEach(each -> findings.add(
+                            member, each.rule(), each.at().span(), each.table(), each.message(), each.fix()));
+        }
+        return findings.result(local.allowances());
+    }
+
+    /** Whether it may report in a file that cannot write. */
+    public boolean needsEveryFile() {
+        return followsPaths || jobStarts.isNeeded();
+    }
+
+    /** Returns the entry points in the files that have been checked. */
+    public List<EntryPoint> entryPoints() {
+        return entryPoints.values().stream().flatMap(List::stream).toList();
+    }
+}

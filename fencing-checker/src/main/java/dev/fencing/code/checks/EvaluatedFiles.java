@@ -1,0 +1,133 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.checks.FileChecker.LocalResult;
+import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.context.Protocols;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Runs {@link FileChecker} on demand, and keeps its results. A file is evaluated when it is checked or when a path
+ * leads into it, whichever comes first.
+ */
+public final class EvaluatedFiles {
+    private final ProgramContext program;
+    private final SqlChecker checker;
+    private final FileChecker fileChecker;
+    private final BooleanSupplier needsEveryFile;
+
+    /** The results of the files that were evaluated before their own check. */
+    private final IdentityHashMap<SourceFile, LocalResult> pending = new IdentityHashMap<>();
+
+    private final IdentityHashMap<SourceFile, FileWrites> writes = new IdentityHashMap<>();
+
+    /** The writes of each file that do not depend on their paths. */
+    private final Map<String, List<WriteSite>> listed = new HashMap<>();
+
+    /** {@code needsEveryFile} tells whether a later check also looks at the files that cannot write. */
+    public EvaluatedFiles(
+            ProgramContext program, SqlChecker checker, FileChecker fileChecker, BooleanSupplier needsEveryFile) {
+        this.program = program;
+        this.checker = checker;
+        this.fileChecker = fileChecker;
+        this.needsEveryFile = needsEveryFile;
+    }
+
+    /** Hands over the result of a file, unless no check needs it. The caller adds findings to it, so it is not kept. */
+    public Optional<LocalResult> take(SourceFile file) {
+        return Optional.ofNullable(pending.remove(file))
+                .or(() -> selected(file).map(members -> evaluate(file, members)));
+    }
+
+    /** Evaluates a file again, including the members that cannot write. */
+    public LocalResult evaluateEveryMember(SourceFile file) {
+        return evaluate(file, member -> true);
+    }
+
+    /** javac asks for one file at a time, but a statement of a claim table is judged with those of all files. */
+    public void collectProtocols() {
+        Protocols protocols = program.protocols();
+        Map<String, String> texts = new HashMap<>();
+        program.module().files().forEach(file -> texts.put(file.path(), file.text()));
+        protocols.locateBy((path, offset) -> 1
+                + (int) texts.getOrDefault(path, "")
+                        .chars()
+                        .limit(offset)
+                        .filter(c -> c == '\n')
+                        .count());
+        for (SourceFile file : program.module().files()) {
+            try {
+                selected(file).ifPresent(members -> pending.put(file, evaluate(file, members)));
+            } catch (RuntimeException | StackOverflowError e) {
+                // It is thrown again when this file is checked.
+                protocols.addUnread(Optional.empty(), file.path());
+            }
+        }
+        if (protocols.settle()) {
+            pending.clear();
+            writes.clear();
+        }
+    }
+
+    /** Returns the writes of a member that are judged by their paths. Its file is evaluated if necessary. */
+    List<Write> writesIn(Member member) {
+        SourceFile file = member.in().file();
+        if (!member.isCompiled() && !writes.containsKey(file)) {
+            pending.put(file, evaluate(file, selected(file).orElse(any -> false)));
+        }
+        return Optional.ofNullable(writes.get(file))
+                .map(each -> each.in(member))
+                .orElse(List.of());
+    }
+
+    /** Returns the writes of an evaluated member that do not depend on their paths. */
+    Stream<WriteSite> listedIn(Member member) {
+        return listed.getOrDefault(member.in().file().path(), List.of()).stream()
+                .filter(site -> member.method().span().contains(new Span(site.start(), site.start())));
+    }
+
+    /** Returns the code at which a finding of an evaluated file starts. */
+    Optional<Mention> codeAt(Finding finding, SourceFile file) {
+        return Optional.ofNullable(writes.get(file))
+                .flatMap(each -> each.at(new Span(finding.start(), finding.start())));
+    }
+
+    /** Entity changes and the paths to other files' writes are found without evaluating any member. */
+    private Optional<Predicate<Span>> selected(SourceFile file) {
+        // No SQL shows that these methods present an epoch.
+        if (!program.declarations().claims().isEmpty()
+                && program.orm().graph().members(file).stream()
+                        .anyMatch(program.transactions().javaChecks()::areReachedFrom)) {
+            return Optional.of(member -> true);
+        }
+        boolean isNeeded = needsEveryFile.getAsBoolean() || fileChecker.isNeeded(file);
+        return program.demand()
+                .in(file)
+                .or(() -> isNeeded || fileChecker.mayHaveUnexplainedCall(file)
+                        ? Optional.of(member -> false)
+                        : Optional.empty());
+    }
+
+    private LocalResult evaluate(SourceFile file, Predicate<Span> members) {
+        return checker.acrossStatements(sql -> {
+            LocalResult result = fileChecker.check(file, members, sql);
+            writes.put(file, result.writes());
+            listed.put(file.path(), result.findings().sites());
+            return result;
+        });
+    }
+}

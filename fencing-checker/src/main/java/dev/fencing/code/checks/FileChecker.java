@@ -1,0 +1,164 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.budget.Diagnostics;
+import dev.fencing.code.checks.claims.ClaimEntityCheck;
+import dev.fencing.code.checks.claims.LockedQueryCheck;
+import dev.fencing.code.checks.claims.RepeatedKeyCheck;
+import dev.fencing.code.checks.claims.RowStatementCheck;
+import dev.fencing.code.checks.entities.ChangeCheck;
+import dev.fencing.code.checks.entities.OrmWrites;
+import dev.fencing.code.checks.file.EvaluatedMember;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.paths.UnexplainedCalls;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.state.Allowance;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.classify.SqlShapes;
+import dev.fencing.text.Expansion;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Evaluates the members of a file, and runs the checks that need no other file's writes. {@link CrossFileChecker} runs
+ * the others.
+ */
+public final class FileChecker {
+
+    /** The results for a file, to which {@link CrossFileChecker} adds its findings. */
+    public record LocalResult(
+            FileFindings findings, FileWrites writes, List<Allowance> allowances, boolean callsOtherModule) {}
+
+    private final ProgramContext program;
+    private final UnexplainedCalls unexplained;
+    private final ClaimEntityCheck claimEntities;
+    private final LockedQueryCheck lockedQueries;
+    private final RepeatedKeyCheck repeatedKeys;
+
+    public FileChecker(
+            ProgramContext program,
+            UnexplainedCalls unexplained,
+            ClaimEntityCheck claimEntities,
+            LockedQueryCheck lockedQueries,
+            RepeatedKeyCheck repeatedKeys) {
+        this.program = program;
+        this.unexplained = unexplained;
+        this.claimEntities = claimEntities;
+        this.lockedQueries = lockedQueries;
+        this.repeatedKeys = repeatedKeys;
+    }
+
+    /** Whether a file must be checked even if none of its members has SQL. */
+    boolean isNeeded(SourceFile file) {
+        return claimEntities.isNeeded(file);
+    }
+
+    boolean mayHaveUnexplainedCall(SourceFile file) {
+        return unexplained.mayBeIn(file);
+    }
+
+    LocalResult check(SourceFile file, Predicate<Span> members, SqlChecker sql) {
+        FileEvaluator evaluator = new FileEvaluator(
+                program.module(), file, program.declarations(), program.today(), program.answering(), members);
+        List<EvaluatedMember> evaluated = evaluator.read();
+        if (evaluated.stream().noneMatch(member -> member.budget().isExhausted())) {
+            program.transactions().evaluated(file, bodiesWithinBudget(evaluated));
+        }
+        FileContext context = FileContext.of(program, file);
+        FileFindings findings = context.findings();
+        MemberChecker rules = new MemberChecker(program, context, sql);
+        evaluated.forEach(member -> member.budget().attempt(() -> rules.check(member)));
+
+        // The rules may have used up the budget of further members.
+        List<MethodState> bodies = bodiesWithinBudget(evaluated);
+        checkWholeFile(context, bodies);
+        checkClaimTables(file, bodies, sql, findings);
+        evaluated.forEach(new BudgetCheck(program.demand(), findings)::check);
+        Diagnostics.record(() -> evaluated.stream()
+                .filter(EvaluatedMember::hasCode)
+                .map(member -> Diagnostics.line(member.name(), member.budget()))
+                .collect(Collectors.joining()));
+        findings.withAllowed().forEach(each -> program.protocols().addIfUnread(each.rule(), each.table(), file.path()));
+        return new LocalResult(
+                findings,
+                context.writes(),
+                evaluator.allowances(),
+                SourceText.contains(file, "dev.fencing.") && callsOtherModule(bodies));
+    }
+
+    private static List<MethodState> bodiesWithinBudget(List<EvaluatedMember> members) {
+        return members.stream()
+                .filter(member -> !member.budget().isExhausted())
+                .flatMap(member -> member.bodies().stream())
+                .toList();
+    }
+
+    private void checkWholeFile(FileContext context, List<MethodState> bodies) {
+        SourceFile file = context.file();
+        FileFindings findings = context.findings();
+        OrmWrites ormWrites = new OrmWrites(program.orm(), findings, context.writes());
+        new ChangeCheck(program.orm(), findings, ormWrites).checkFile(file);
+        unexplained.in(file, () -> statements(bodies)).forEach(ormWrites::possible);
+        context.transactions().earlyCommits(bodies).forEach(findings::put);
+        for (TypeDeclaration type : file.types()) {
+            context.nonJobWriters()
+                    .validate(new ProgramIndex.Known(file, type), program.declarations())
+                    .forEach(findings::put);
+        }
+    }
+
+    private void checkClaimTables(SourceFile file, List<MethodState> bodies, SqlChecker sql, FileFindings findings) {
+        lockedQueries.check(file, bodies, findings);
+        RowStatementCheck rows = new RowStatementCheck(program.module(), sql, program.queries());
+        claimEntities.check(file, bodies, () -> statements(bodies), rows, findings);
+        if (!program.declarations().claims().isEmpty()) {
+            for (Member member : program.orm().graph().members(file)) {
+                rows.checkComparisons(member, program.transactions().javaChecks(), findings);
+            }
+        }
+        repeatedKeys.check(file, bodies, findings);
+    }
+
+    private static UnexplainedCalls.Statements statements(List<MethodState> bodies) {
+        UnexplainedCalls.Statements found = new UnexplainedCalls.Statements();
+        for (MethodState body : bodies) {
+            Set<SqlUse> fetched = body.calls().keySet().stream()
+                    .flatMap(call -> body.executedBy(call).stream())
+                    .filter(each -> each.outcome() == Operation.Outcome.ROWS)
+                    .map(MethodState.Execution::use)
+                    .collect(Collectors.toSet());
+            for (SqlUse use : body.uses()) {
+                if (use.isRun()
+                        || Expansion.strings(use.text())
+                                .limit(SqlUseChecker.SAMPLE_THRESHOLD)
+                                .anyMatch(SqlShapes::hasTarget)) {
+                    found.all().add(use.at().end());
+                    if (!fetched.contains(use)) {
+                        found.waiting().add(use.at().end());
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    private boolean callsOtherModule(List<MethodState> bodies) {
+        return bodies.stream()
+                .flatMap(MethodSummaries::callees)
+                .map(Callee::owner)
+                .anyMatch(owner -> program.module().type(owner).isEmpty()
+                        && program.orm().graph().isApplication(owner));
+    }
+}

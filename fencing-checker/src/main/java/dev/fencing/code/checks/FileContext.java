@@ -1,0 +1,31 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.checks.entities.JobFence;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.checks.sql.FencedTransactions;
+import dev.fencing.code.checks.sql.NonJobWriters;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.SourceFile;
+
+/** What the checks of one file share: the results so far, and the transactions and jobs that fence its code. */
+record FileContext(
+        SourceFile file,
+        FileFindings findings,
+        FileWrites writes,
+        FencedTransactions transactions,
+        NonJobWriters nonJobWriters,
+        JobFence jobFence) {
+
+    static FileContext of(ProgramContext program, SourceFile file) {
+        ProgramIndex module = program.module();
+        FileWrites writes = new FileWrites(program.orm(), file);
+        return new FileContext(
+                file,
+                new FileFindings(module, file, program.declarations(), program.today()),
+                writes,
+                new FencedTransactions(module, file),
+                new NonJobWriters(module),
+                new JobFence(program.orm(), writes));
+    }
+}

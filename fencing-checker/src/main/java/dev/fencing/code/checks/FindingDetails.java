@@ -1,0 +1,74 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.checks.former.FormerPlaces;
+import dev.fencing.code.checks.former.FormerWrappers;
+import dev.fencing.code.checks.jobs.JobStartCheck;
+import dev.fencing.code.checks.paths.PathCheck;
+import dev.fencing.code.checks.sql.EpochOrigins;
+import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.CodeSummary;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.result.Results;
+import java.util.Optional;
+
+/**
+ * Adds what reports and baselines need to know about a finished finding: its code, its jobs and the origin of its
+ * epoch.
+ */
+public record FindingDetails(
+        ProgramContext program, EvaluatedFiles files, PathCheck pathCheck, JobStartCheck jobStarts) {
+
+    public CheckResult addTo(CheckResult result, SourceFile file) {
+        EpochOrigins origins = new EpochOrigins(program.module(), file);
+        return Results.map(
+                CodeSummaries.of(program.orm().graph()).addTo(result, file),
+                each -> withJobs(withFormer(withLimit(origins.addTo(each), file), file), file));
+    }
+
+    /** The rules for claim tables learn only that a proof has failed, and not why. */
+    private Finding withLimit(Finding finding, SourceFile file) {
+        if (finding.rule() != Rule.UnfencedAcknowledgement && finding.rule() != Rule.UnfencedClaim) {
+            return finding;
+        }
+        return files.codeAt(finding, file)
+                .flatMap(code -> program.transactions().limitIn(code.member()))
+                .map(finding::adding)
+                .orElse(finding);
+    }
+
+    /** Adds what an earlier release reported in the place of a finding, for the baseline. */
+    private Finding withFormer(Finding finding, SourceFile file) {
+        if (program.declarations().claims().isEmpty()) {
+            return finding;
+        }
+        return files.codeAt(finding, file)
+                .map(code -> FormerPlaces.withJobs(
+                        new FormerWrappers(program.module()).addTo(finding, code.member(), program.summaries()),
+                        table -> pathCheck.jobs(code, table)))
+                .orElse(finding);
+    }
+
+    /** Adds the jobs that a finding concerns, unless it has paths that show them. */
+    private Finding withJobs(Finding finding, SourceFile file) {
+        if (finding.paths().isPresent() || finding.code().isEmpty()) {
+            return finding;
+        }
+        Optional<Mention> code = files.codeAt(finding, file);
+        if (code.isEmpty()) {
+            return finding;
+        }
+        Member member = code.get().member();
+        CodeSummary summary = finding.code().orElseThrow().calling(jobStarts.bypassedAt(member, finding.start()));
+        // A baseline accepts a finding about a table or an epoch only for the jobs that run its code today.
+        return finding.in(finding.table()
+                .or(() -> Optional.of("").filter(any -> finding.rule() == Rule.EpochNotFromClaim))
+                .filter(any -> member.field().isEmpty() || finding.statement().isPresent())
+                .map(table -> summary.runBy(pathCheck.jobs(code.get(), table)))
+                .orElse(summary));
+    }
+}

@@ -1,0 +1,114 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.checks.entities.JobFence;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.sql.ComputedNames;
+import dev.fencing.code.checks.sql.MissingConstants;
+import dev.fencing.code.checks.sql.ThreadSql;
+import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.state.Allowance;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.message.Messages;
+import dev.fencing.rule.result.ResultMerger;
+import dev.fencing.rule.result.UnprovedWrites;
+import dev.fencing.text.Alternative;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks one possible value of a SQL string, and records its findings and writes with their allowances. */
+final class SqlTextChecker {
+    private final ProgramContext program;
+    private final SourceFile file;
+    private final FileFindings inFile;
+    private final JobFence jobFence;
+    private final ThreadSql threadSql;
+    private final MissingConstants missingConstants;
+
+    SqlTextChecker(ProgramContext program, FileContext context, ThreadSql threadSql) {
+        this.program = program;
+        this.file = context.file();
+        this.inFile = context.findings();
+        this.jobFence = context.jobFence();
+        this.threadSql = threadSql;
+        this.missingConstants = new MissingConstants(file);
+    }
+
+    /**
+     * Checks one SQL string and returns whether it is accepted.
+     *
+     * @param knownTableOnly whether an unknown table has already been reported in the callee
+     */
+    boolean check(MethodState body, SqlUse use, Alternative text, boolean knownTableOnly, ComputedNames names) {
+        Optional<List<Alternative>> variants = MapperScripts.of(text, use.language());
+        if (variants.isEmpty()) {
+            return malformed(use, text);
+        }
+        Notation notation = MapperScripts.notation(text, use.language());
+        List<CheckResult> results = variants.get().stream()
+                .map(variant -> threadSql.check(body, use, variant, notation, knownTableOnly))
+                .toList();
+        CheckResult merged = MapperScripts.merged(text, results);
+        CheckResult found = merged.findings().stream().anyMatch(Messages::isIncomplete) && use.hasSeveralValues()
+                ? ResultMerger.withoutIncomplete(merged)
+                : merged;
+        if (use.generated().isEmpty()
+                && !found.findings().isEmpty()
+                && found.findings().stream().allMatch(each -> each.rule() == Rule.UnverifiableWrite)
+                && (jobFence.isFencedForAnyTable(use, text.atUse().text()) || names.areOtherTables(use))) {
+            found.findings().forEach(finding -> inFile.addRuledOut(body.place(), text.constants(), finding));
+            return false;
+        }
+        Map<String, Allowance> allowed = new HashMap<>();
+        for (Finding finding : found.findings()) {
+            missingConstants
+                    .report(finding, use, text)
+                    .flatMap(reported -> inFile.add(body.place(), use, text.constants(), reported))
+                    .ifPresent(allowance -> allowed.put(finding.table().orElse(""), allowance));
+        }
+        for (WriteSite each : found.sites()) {
+            WriteSite site = Optional.ofNullable(allowed.get(each.table()))
+                    .filter(allowance -> each.status() == WriteSite.Status.VIOLATING)
+                    .map(allowance -> each.allowed(allowance.reason()))
+                    .orElse(each);
+            inFile.add(site);
+        }
+        return UnprovedWrites.countMatters(found);
+    }
+
+    /** Reports SQL that is executed but unknown, unless the callers pass it and are checked instead. */
+    void reportUnknown(MethodState body, SqlUse use, Alternative text) {
+        boolean given = !text.parameters().isEmpty() && body.place().given().containsAll(text.parameters());
+        if (use.isRun() && !given) {
+            inFile.put(new Problem(
+                            Rule.UnverifiableSql,
+                            use.at(),
+                            "The SQL executed here is unknown, so it may write a fenced table.",
+                            "Use SQL that is written in the source, or annotate the parameter with @ExecutesSql to check the callers.")
+                    .in(file));
+        }
+    }
+
+    /** Reports a script that cannot be parsed. */
+    private boolean malformed(SqlUse use, Alternative text) {
+        if (!program.mentionsTable(text.atUse().text())) {
+            return true;
+        }
+        inFile.put(new Problem(
+                        Rule.UnparsableSql,
+                        use.at(),
+                        "This <script> names a protected table but is not well-formed XML.",
+                        "Close each element, and write &lt; and &amp; for < and & outside of <![CDATA[ ]]>.")
+                .in(file));
+        return false;
+    }
+}

@@ -1,0 +1,244 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.checks.entities.SaveCheck;
+import dev.fencing.code.checks.file.EvaluatedMember;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.results.ResultCheck;
+import dev.fencing.code.checks.sql.ComputedNames;
+import dev.fencing.code.checks.sql.MessageStrings;
+import dev.fencing.code.checks.sql.NonJobWriters;
+import dev.fencing.code.checks.sql.SqlCheck;
+import dev.fencing.code.checks.sql.TemplateSites;
+import dev.fencing.code.checks.sql.ThreadSql;
+import dev.fencing.code.dataflow.Invocations;
+import dev.fencing.code.models.mybatis.InheritedWrites;
+import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.models.orm.EntityNames;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.models.orm.ImplicitWrites;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.SqlLiterals;
+import dev.fencing.code.summary.WriteClassifier;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Severity;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.classify.Sentences;
+import dev.fencing.rule.classify.SqlShapes;
+import dev.fencing.rule.message.Messages;
+import dev.fencing.table.Declarations;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Selects the SQL strings of a body that are checked there, and passes their possible values to {@link SqlTextChecker}.
+ */
+final class SqlUseChecker {
+    /** The number of values of a string that are tried before all are expanded. */
+    static final int SAMPLE_THRESHOLD = 8;
+
+    private final ProgramIndex module;
+    private final Declarations declarations;
+    private final EntityQueries queries;
+    private final WriteClassifier classifier;
+    private final FileFindings inFile;
+    private final NonJobWriters nonJobWriters;
+    private final SaveCheck saves;
+    private final SqlCheck sqlCheck;
+    private final ThreadSql threadSql;
+    private final MessageStrings messages;
+    private final SqlLiterals literals;
+    private final TemplateSites templates;
+    private final SqlTextChecker textChecker;
+
+    SqlUseChecker(ProgramContext program, FileContext context, SqlChecker checker) {
+        this.module = program.module();
+        this.declarations = program.declarations();
+        this.queries = program.queries();
+        this.classifier = program.summaries().sql();
+        this.inFile = context.findings();
+        this.nonJobWriters = context.nonJobWriters();
+        this.saves = new SaveCheck(program.orm(), inFile, context.writes());
+        this.sqlCheck = new SqlCheck(
+                module,
+                context.file(),
+                declarations,
+                checker,
+                queries,
+                context.transactions(),
+                saves,
+                context.jobFence(),
+                false);
+        this.threadSql = new ThreadSql(program.orm(), sqlCheck, inFile, context.writes());
+        this.messages = new MessageStrings(module);
+        this.literals = SqlLiterals.of(module, declarations);
+        this.templates = new TemplateSites(module, checker);
+        this.textChecker = new SqlTextChecker(program, context, threadSql);
+    }
+
+    ComputedNames computedNames(EvaluatedMember member) {
+        return new ComputedNames(member.seekingNames(), sqlCheck, templates);
+    }
+
+    /** Checks the SQL of a body, and returns the uses whose update count must be tested. */
+    Set<SqlUse> check(MethodState body, ComputedNames names) {
+        Set<SqlUse> counted = new HashSet<>();
+        for (SqlUse use : body.uses()) {
+            Optional<WriteSite> byRecord = nonJobWriters.recordWrite(body, use, declarations);
+            byRecord.ifPresent(inFile::add);
+            byRecord.ifPresent(site -> threadSql.ofNonJobWriter(use, site, Optional.empty()));
+            if (byRecord.isEmpty()
+                    && !isLeftToCallers(body, use)
+                    && !isGeneratedText(use)
+                    && !saves.accepts(use)
+                    && !isOfInheritingMapper(body, use)
+                    && checkUse(body, use, names)) {
+                counted.add(use);
+            }
+        }
+        body.evaluatedCalls().forEach(call -> checkTemplates(body, call, names));
+        return counted;
+    }
+
+    private boolean isLeftToCallers(MethodState body, SqlUse use) {
+        return use.isUnfinished()
+                && body.place()
+                        .member()
+                        .filter(helper -> Invocations.leavesStatementToCallers(module, helper))
+                        .isPresent();
+    }
+
+    /** Each call of a generic mapper's default method is checked as a write of its receiver's table. */
+    private boolean isOfInheritingMapper(MethodState body, SqlUse use) {
+        return use.generated().isPresent()
+                && ImplicitWrites.table(use).isEmpty()
+                && body.types().syntax().calls().stream()
+                        .anyMatch(call -> call.span().equals(use.at())
+                                && new InheritedWrites(module).isLeftToCallers(body, call));
+    }
+
+    /** Markup and messages can have very many values. Unless one is like a write, they are not worth parsing. */
+    private boolean isGeneratedText(SqlUse use) {
+        if (use.isRun()) {
+            return false;
+        }
+        List<String> values = Expansion.strings(use.text()).toList();
+        return values.size() > SAMPLE_THRESHOLD && values.stream().noneMatch(literals::looksLikeSql);
+    }
+
+    /** Checks one use of SQL, and returns whether its update count must be tested. */
+    private boolean checkUse(MethodState body, SqlUse use, ComputedNames names) {
+        boolean accepted = true;
+        boolean counts = false;
+        boolean leftToCallers = body.place()
+                .method()
+                .filter(method -> templates.isLeftToCallers(body.place().in(), method, use.text(), use.isRun()))
+                .isPresent();
+        // A sample is enough to show a violation. Only a proof needs every value.
+        List<Alternative> sample = Expansion.of(use.text());
+        boolean violated = sample.size() > SAMPLE_THRESHOLD
+                && sample.stream().limit(SAMPLE_THRESHOLD).anyMatch(each -> showsError(body, use, each));
+        Expansion.Values values = violated ? new Expansion.Values(sample, true) : Expansion.all(use.text());
+        if (!values.complete()) {
+            use.mark(SqlUse.Trait.INCOMPLETE);
+        }
+        List<Alternative> texts = values.alternatives().stream()
+                .flatMap(each -> new EntityNames(module).filledIn(each, body.place()).stream())
+                .toList();
+        if (use.isRun()
+                && use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
+                && texts.stream().anyMatch(each -> messages.has(each, body))) {
+            use.unmark(SqlUse.Trait.CHECKED_ELSEWHERE);
+        }
+        boolean isMessage = use.is(SqlUse.Trait.MESSAGE)
+                || (!use.isRun()
+                        && texts.stream()
+                                .anyMatch(each ->
+                                        Sentences.isSentence(module.sql().parse(each.atUse()))));
+        for (Alternative each : texts) {
+            if (each.isUnknown()) {
+                if (!use.is(SqlUse.Trait.CHECKED_ELSEWHERE)) {
+                    textChecker.reportUnknown(body, use, each);
+                }
+                continue;
+            }
+            boolean isProse = isMessage && !SqlShapes.hasClause(each.atUse().text());
+            if (isProse || (leftToCallers && !each.parameters().isEmpty())) {
+                continue;
+            }
+            boolean acceptedElsewhere = isAcceptedElsewhere(body, use, each);
+            if (use.is(SqlUse.Trait.FROM_SUBCLASSES) && !acceptedElsewhere) {
+                textChecker.reportUnknown(body, use, each);
+            }
+            accepted &= textChecker.check(body, use, each, false, names) && acceptedElsewhere;
+            if (accepted
+                    && !counts
+                    && (use.is(SqlUse.Trait.COUNTED) || !use.discardedCounts().isEmpty())) {
+                WriteContext context = sqlCheck.context(body, use);
+                counts = classifier.matters(use, each, context, queries.inEntities(context));
+            }
+        }
+        if (accepted
+                && use.isRun()
+                && use.is(SqlUse.Trait.INCOMPLETE)
+                && !use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
+                && texts.stream()
+                        .noneMatch(each -> each.atUse().hasHoles()
+                                || SqlShapes.hasTarget(each.atUse().text()))) {
+            textChecker.reportUnknown(
+                    body,
+                    use,
+                    Expansion.of(TextExpression.hole(use.at().start())).get(0));
+        }
+        if (accepted && counts) {
+            use.discardedCounts().forEach(at -> body.problems().add(ResultCheck.discarded(at, body)));
+        }
+        return accepted && counts;
+    }
+
+    private boolean showsError(MethodState body, SqlUse use, Alternative text) {
+        if (!use.isRun() || text.atUse().hasHoles()) {
+            return false;
+        }
+        CheckResult result = threadSql.check(body, use, text, MapperScripts.notation(text, use.language()), false);
+        return result.findings().stream()
+                .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR && !Messages.isIncomplete(found));
+    }
+
+    /** SQL is reported only at its declaration, but its update count matters here only if it was accepted there. */
+    private boolean isAcceptedElsewhere(MethodState body, SqlUse use, Alternative text) {
+        return !use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
+                || sqlCheck.check(
+                                body,
+                                use,
+                                text.atUse(),
+                                MapperScripts.notation(text, use.language()),
+                                Bindings.unknown())
+                        .isAccepted();
+    }
+
+    /** Checks the SQL that a callee builds from the arguments of a call. */
+    private void checkTemplates(MethodState body, MethodState.EvaluatedCall call, ComputedNames names) {
+        Optional<Method> callee = module.methods().declaration(call.callee());
+        if (callee.isEmpty() || call.arguments().isEmpty()) {
+            return;
+        }
+        boolean isPrivate = callee.get().isPrivate();
+        for (SqlUse use : templates.at(call, callee.get())) {
+            use.mark(SqlUse.Trait.BOUND_ELSEWHERE);
+            Expansion.of(use.text()).stream()
+                    .filter(each -> isPrivate || !each.isUnknown())
+                    .forEach(each -> textChecker.check(body, use, each, !isPrivate, names));
+        }
+    }
+}
