@@ -5,6 +5,7 @@ import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;

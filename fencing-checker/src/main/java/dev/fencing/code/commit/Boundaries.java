@@ -2,6 +2,7 @@ package dev.fencing.code.commit;
 
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.resolve.Member;
@@ -66,7 +67,7 @@ record Boundaries(Interpreter run) {
         if (advice.transaction().isEmpty()) {
             return intercepted.run(frame, self, state);
         }
-        ProxyAdvice.Rules rules = advice.transaction().get();
+        TransactionRules rules = advice.transaction().get();
         boolean isKnown = run.goal.trustsWiring()
                 || rules.manager().filter(run.model.wiring()::isOwnManager).isPresent();
         return ofSpring(

@@ -106,7 +106,7 @@ public final class TransactionModel {
 
     ProxyAdvice advice(Member method) {
         Aspects aspects = module().shared(Aspects.class, "", () -> new Aspects(graph));
-        return advice.computeIfAbsent(method, key -> ProxyAdvice.of(graph, method, aspects));
+        return advice.computeIfAbsent(method, key -> new ProxyReader(graph, method).read(aspects));
     }
 
     /** Whether a call passes a proxy that matters. */

@@ -4,12 +4,13 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.execution.TemplateSettings;
+import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.Transactions;
-import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.paths.Pools;
 import dev.fencing.code.resolve.Member;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides which objects take part in Spring's transactions on the application's own pool. What Boot configures by
@@ -130,11 +130,8 @@ final class Wiring {
                 && module.withSupertypes(type).stream()
                         .flatMap(each -> module.type(each).stream())
                         .flatMap(in -> graph.withMetaAnnotations(in, in.type().annotations()))
-                        .filter(each -> each.is(Transactions.ANNOTATION))
-                        .anyMatch(each -> Stream.of("value", "propagation", "transactionManager")
-                                .anyMatch(element -> !Attribute.constants(each, element).stream()
-                                        .map(Propagation::named)
-                                        .allMatch(Propagation::joins)));
+                        .flatMap(each -> TransactionalAnnotation.of(each).stream())
+                        .anyMatch(TransactionalAnnotation::mayLeaveCaller);
     }
 
     /** jOOQ joins only through Spring's proxy of the pool, which Boot gives it. */

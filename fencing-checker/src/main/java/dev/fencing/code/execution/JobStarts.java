@@ -4,8 +4,8 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.DeclaredTransactions.Declared;
 import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.resolve.Member;
@@ -84,14 +84,16 @@ public final class JobStarts {
         } else if (jobs.isJob(member) && !jobs.keepsTransactions(member)) {
             return Optional.of(Opener.JOB);
         }
-        Optional<Declared> transaction = declared.of(member);
+        Optional<TransactionalAnnotation> transaction = declared.of(member);
         if (steps.surround(member)
-                && transaction.filter(each -> each.has("NOT_SUPPORTED")).isEmpty()) {
+                && transaction
+                        .filter(each -> each.names(Propagation.NOT_SUPPORTED))
+                        .isEmpty()) {
             return Optional.of(Opener.STEP);
         }
         return transaction
-                .filter(Declared::opens)
-                .map(each -> each.isOnClass() ? Opener.CLASS_ANNOTATION : Opener.METHOD_ANNOTATION);
+                .filter(TransactionalAnnotation::opens)
+                .map(any -> declared.isOnMethod(member) ? Opener.METHOD_ANNOTATION : Opener.CLASS_ANNOTATION);
     }
 
     /** Returns a job that a call starts on its own thread, itself or through its callees. */
@@ -107,7 +109,7 @@ public final class JobStarts {
     private boolean suspendsCaller(Start start) {
         return start.call().isEmpty()
                 && declared.of(start.member())
-                        .filter(each -> each.has("REQUIRES_NEW") || each.has("NOT_SUPPORTED"))
+                        .filter(TransactionalAnnotation::suspendsCaller)
                         .isPresent();
     }
 
@@ -128,7 +130,7 @@ public final class JobStarts {
             }
             // A callee that opens a transaction is reported itself, and a proxy may suspend the caller's.
             return declared.of(callee)
-                            .filter(each -> each.opens() || (proxied && each.has("NOT_SUPPORTED")))
+                            .filter(each -> each.opens() || (proxied && each.names(Propagation.NOT_SUPPORTED)))
                             .isPresent()
                     ? Stream.empty()
                     : started.get(callee).stream();

@@ -66,8 +66,8 @@ public record OpenTransactions(CallGraph graph) {
         return true;
     }
 
-    private Optional<DeclaredTransactions.Declared> declared(Member member) {
-        return new DeclaredTransactions(graph).of(member).filter(DeclaredTransactions.Declared::opens);
+    private Optional<TransactionalAnnotation> declared(Member member) {
+        return new DeclaredTransactions(graph).of(member).filter(TransactionalAnnotation::opens);
     }
 
     private Stream<Expression> templates(Member member, Expression code) {

@@ -150,8 +150,11 @@ public final class Placements {
                 && !new JobMethods(graph).isJob(member)
                 && annotations(member)
                         .filter(each -> seen.add(Names.simple(each.type())))
-                        .anyMatch(each -> ThreadTransactions.leavesTransaction(
-                                Names.simple(each.type()), Attribute.constants(each)));
+                        .anyMatch(each ->
+                                BackgroundWork.isAsynchronous(Names.simple(each.type()), Attribute.constants(each))
+                                        || TransactionalAnnotation.of(each)
+                                                .filter(TransactionalAnnotation::excludesCaller)
+                                                .isPresent());
     }
 
     private Set<Placement> ofUses(Holder holder) {

@@ -4,8 +4,8 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.DeclaredTransactions.Declared;
 import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.resolve.Member;
@@ -86,19 +86,20 @@ public final class TransactionLoops {
         return FrameworkCalls.of(graph).inPlace(body, call).stream()
                 .filter(callee -> !jobs.isJob(callee) && !(proxied && declared.isAsynchronous(callee)))
                 .flatMap(callee -> {
-                    Optional<Declared> transaction = declared.of(callee).filter(any -> proxied);
-                    if (transaction.isEmpty() || transaction.get().has("SUPPORTS")) {
+                    Optional<TransactionalAnnotation> transaction =
+                            declared.of(callee).filter(any -> proxied);
+                    if (transaction.isEmpty() || transaction.get().names(Propagation.SUPPORTS)) {
                         return commits.get(callee).stream();
                     }
-                    return transaction.get().joinsOrCommits() && !isQuery(callee, transaction.get())
+                    return transaction.get().joinsOrCommits() && !isQuery(callee)
                             ? Stream.of(new Commit(callee, false, Optional.empty()))
                             : Stream.empty();
                 });
     }
 
     /** An annotation on the class also covers the methods that only read, whose transactions nobody relies on. */
-    private static boolean isQuery(Member method, Declared transaction) {
-        return transaction.isOnClass()
+    private boolean isQuery(Member method) {
+        return !declared.isOnMethod(method)
                 && !method.method().isVoid()
                 && QueryResults.isQuery(method.method().name());
     }

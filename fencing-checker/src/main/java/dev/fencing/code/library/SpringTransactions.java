@@ -8,8 +8,6 @@ import java.util.regex.Pattern;
 public final class SpringTransactions {
 
     public static final String DEFAULT_MANAGER = "transactionManager";
-    public static final Set<String> PROPAGATIONS =
-            Set.of("REQUIRED", "REQUIRES_NEW", "MANDATORY", "SUPPORTS", "NOT_SUPPORTED", "NEVER", "NESTED");
 
     /** The code that makes Spring intercept the calls within an object too. */
     public static final String WEAVING = "AdviceMode.ASPECTJ";

@@ -21,7 +21,6 @@ public final class ThreadTransactions {
 
     private static final Pattern COMPONENT = Pattern.compile(
             "Component|Service|Repository|(?:Rest|RepositoryRest)?Controller(?:Advice)?|(?:Auto)?Configuration|SpringBootApplication");
-    private static final Set<String> SUSPENDING = Set.of("REQUIRES_NEW", "NOT_SUPPORTED", "NEVER");
 
     private ThreadTransactions() {}
 
@@ -90,13 +89,6 @@ public final class ThreadTransactions {
     public static boolean isBlockingRepository(List<String> types) {
         return types.stream().anyMatch(type -> type.startsWith("org.springframework.") && SpringData.isRepository(type))
                 && types.stream().noneMatch(type -> type.contains(".reactive.") || type.contains(".r2dbc."));
-    }
-
-    /** Whether a method with this annotation and these enum values runs outside its caller's transaction. */
-    public static boolean leavesTransaction(String annotation, List<String> values) {
-        return BackgroundWork.isAsynchronous(annotation, values)
-                || (annotation.equals(Transactions.ANNOTATION)
-                        && values.stream().anyMatch(SUSPENDING::contains));
     }
 
     public static boolean publishesEvent(String method) {

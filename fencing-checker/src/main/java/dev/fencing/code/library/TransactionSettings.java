@@ -1,8 +1,6 @@
 package dev.fencing.code.library;
 
-import java.util.List;
-
-/** The settings of Spring's templates and of {@code @Transactional}. Enum constants are given by their simple names. */
+/** The settings of Spring's templates. Enum constants are given by their simple names. */
 public final class TransactionSettings {
 
     private TransactionSettings() {}
@@ -22,21 +20,7 @@ public final class TransactionSettings {
     /** Returns the propagation that a constant or string such as {@code PROPAGATION_NESTED} names; empty if none. */
     public static String propagation(String constant) {
         String name = constant.replaceFirst("^PROPAGATION_", "");
-        return !name.equals(constant) && SpringTransactions.PROPAGATIONS.contains(name) ? name : "";
-    }
-
-    /**
-     * Whether an element of {@code @Transactional} makes the transaction read-only, stops it from joining another, or
-     * names a transaction manager.
-     */
-    public static boolean separates(String element, List<String> values) {
-        return switch (element) {
-            case "readOnly" -> !values.contains("false");
-            // The value is the propagation in Jakarta's annotation, and the manager in Spring's.
-            case "propagation", "value", "transactionManager" ->
-                !values.stream().allMatch(TransactionSettings::joins);
-            default -> false;
-        };
+        return !name.equals(constant) && Propagation.named(name) != Propagation.UNKNOWN ? name : "";
     }
 
     /** A nested transaction is only a savepoint of the one around it. */

@@ -6,8 +6,6 @@ import java.util.stream.Stream;
 /** How Spring, Jakarta, JDBI and jOOQ run code in a transaction. */
 public final class Transactions {
 
-    private static final Pattern OPTIONAL = Pattern.compile("\\b(SUPPORTS|NOT_SUPPORTED|NEVER)\\b");
-
     private static final Pattern JOINING = Pattern.compile(
             "org\\.springframework\\.(jdbc\\.core\\..*Jdbc(Template|Operations|Client|Insert|DaoSupport)|data\\.jdbc\\.core\\.JdbcAggregate\\w+|orm\\..*Template)"
                     + "|(jakarta|javax)\\.persistence\\.EntityManager|org\\.hibernate\\.Session|org\\.jooq\\.DSLContext"
@@ -16,11 +14,6 @@ public final class Transactions {
     public static final String ANNOTATION = "Transactional";
 
     private Transactions() {}
-
-    /** Whether a {@code @Transactional} annotation, as written, guarantees a transaction. */
-    public static boolean isRequiredBy(String annotation) {
-        return !OPTIONAL.matcher(annotation).find();
-    }
 
     /** Whether a method runs its callback in a transaction that is bound to the thread. */
     public static boolean bindsToThread(String receiverType, String method) {

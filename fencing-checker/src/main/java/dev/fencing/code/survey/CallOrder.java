@@ -8,6 +8,7 @@ import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Start;
+import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
@@ -149,7 +150,7 @@ final class CallOrder implements StatementOrder {
         return graph.methodAnnotations(member).anyMatch("Async"::equals)
                 || new DeclaredTransactions(graph)
                         .of(member)
-                        .filter(each -> each.has("REQUIRES_NEW") || each.has("NOT_SUPPORTED"))
+                        .filter(TransactionalAnnotation::suspendsCaller)
                         .isPresent();
     }
 
@@ -169,7 +170,7 @@ final class CallOrder implements StatementOrder {
         }
         boolean opens = new DeclaredTransactions(graph)
                 .of(member)
-                .filter(DeclaredTransactions.Declared::opens)
+                .filter(TransactionalAnnotation::opens)
                 .isPresent();
         // A call within a class bypasses the proxy, and so the annotation.
         return (callers(member).isEmpty() || depth == 0)

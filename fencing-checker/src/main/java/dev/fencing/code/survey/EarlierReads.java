@@ -7,7 +7,9 @@ import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.RowLocks;
 import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
@@ -76,7 +78,7 @@ final class EarlierReads {
                     || (isProxied
                             && new DeclaredTransactions(graph)
                                     .of(member)
-                                    .filter(DeclaredTransactions.Declared::opens)
+                                    .filter(TransactionalAnnotation::opens)
                                     .isPresent());
             Optional<Span> transaction = isOpen ? Optional.of(member.method().span()) : begunAround(body, at);
             Set<Guard> locks = EnumSet.noneOf(Guard.class);
@@ -212,7 +214,7 @@ final class EarlierReads {
     private boolean commitsItself(TypedBody body, Expression.Call call) {
         return body.targets(call).stream()
                 .flatMap(callee -> new DeclaredTransactions(graph).of(callee).stream())
-                .anyMatch(declared -> !declared.opens() || declared.has("REQUIRES_NEW"));
+                .anyMatch(declared -> !declared.opens() || declared.names(Propagation.REQUIRES_NEW));
     }
 
     private Set<Read> returnedBy(Member member) {

@@ -13,6 +13,7 @@ import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.mapping.Attribute;
@@ -43,7 +44,7 @@ final class StoredValues {
     private final Set<String> rows;
     private final Map<Member, Set<String>> touched = new HashMap<>();
     private final Map<Member, List<EntityChanges.Site>> edited = new HashMap<>();
-    private final Map<Member, Optional<DeclaredTransactions.Declared>> declared = new HashMap<>();
+    private final Map<Member, Optional<TransactionalAnnotation>> declared = new HashMap<>();
     private final Map<Member, Boolean> byHand = new HashMap<>();
     private final Map<Member, Set<Map.Entry<Span, FencedTable>>> editedTables = new HashMap<>();
 

@@ -3,6 +3,7 @@ package dev.fencing.code.types;
 import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.library.Transactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.scope.BodySyntax;
@@ -45,7 +46,7 @@ record Repetition(BodyTypes types) {
             if (position >= parameters.size()
                     || parameters.get(position).many()
                     || helper.method().annotations().stream()
-                            .anyMatch(each -> !each.is("Override") && !each.is("Transactional"))) {
+                            .anyMatch(each -> !each.is("Override") && !each.is(Transactions.ANNOTATION))) {
                 return Optional.empty();
             }
             BodyTypes inside = BodyTypes.in(types.module, helper);

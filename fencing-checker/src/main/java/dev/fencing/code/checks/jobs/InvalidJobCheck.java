@@ -6,6 +6,7 @@ import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.library.Propagation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -161,7 +162,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
         }
         return new DeclaredTransactions(graph)
                 .of(job.member())
-                .filter(each -> !job.keepsTransactions() && (each.has("NOT_SUPPORTED") || each.has("NEVER")))
+                .filter(each -> !job.keepsTransactions() && each.names(Propagation.NOT_SUPPORTED, Propagation.NEVER))
                 .map(any -> new Refusal(
                         "its @Transactional asks for no transaction, but a job runs in one by default",
                         "Set transactions = FencedJob.Transactions.EACH."));

@@ -14,6 +14,7 @@ import dev.fencing.code.execution.JobStarts.Start;
 import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.library.Transactions;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -247,6 +248,6 @@ public final class JobStartCheck {
     }
 
     private static boolean hasTransactionalClass(Member member) {
-        return Trees.hasAnnotation(member.in().type().annotations(), "Transactional");
+        return Trees.hasAnnotation(member.in().type().annotations(), Transactions.ANNOTATION);
     }
 }

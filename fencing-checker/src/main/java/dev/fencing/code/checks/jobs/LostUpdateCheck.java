@@ -13,6 +13,7 @@ import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.JobThread;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities.Entity;
@@ -115,7 +116,7 @@ final class LostUpdateCheck {
                         .anyMatch(each -> Trees.nameOf(each).endsWith(EntityLocking.SERIALIZABLE))
                 || new DeclaredTransactions(orm.graph())
                         .of(member)
-                        .filter(each -> each.has(EntityLocking.SERIALIZABLE))
+                        .filter(TransactionalAnnotation::isSerializable)
                         .isPresent();
     }
 

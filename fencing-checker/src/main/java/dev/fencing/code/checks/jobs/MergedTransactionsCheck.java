@@ -3,9 +3,9 @@ package dev.fencing.code.checks.jobs;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.DeclaredTransactions.Declared;
 import dev.fencing.code.execution.TransactionLoops;
 import dev.fencing.code.execution.TransactionLoops.Commit;
+import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Rule;
@@ -18,7 +18,7 @@ record MergedTransactionsCheck(CallGraph graph) {
         if (job.keepsTransactions()
                 || new DeclaredTransactions(graph)
                         .of(job.member())
-                        .filter(Declared::opens)
+                        .filter(TransactionalAnnotation::opens)
                         .isPresent()) {
             return Optional.empty();
         }

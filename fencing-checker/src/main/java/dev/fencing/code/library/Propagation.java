@@ -1,9 +1,9 @@
-package dev.fencing.code.commit;
+package dev.fencing.code.library;
 
 import java.util.stream.Stream;
 
 /** How one of Spring's transaction boundaries treats the transaction of its caller. */
-enum Propagation {
+public enum Propagation {
     MANDATORY,
     NESTED,
     NEVER,
@@ -14,7 +14,7 @@ enum Propagation {
     /** The setting, or the pool of the manager, is not known. Nothing that runs inside is proved by it. */
     UNKNOWN;
 
-    static Propagation named(String name) {
+    public static Propagation named(String name) {
         return Stream.of(values())
                 .filter(each -> each.name().equals(name))
                 .findFirst()
@@ -22,17 +22,17 @@ enum Propagation {
     }
 
     /** Whether the code runs in its caller's transaction, if there is one. */
-    boolean joins() {
+    public boolean joins() {
         return this == REQUIRED || this == MANDATORY || this == SUPPORTS;
     }
 
     /** Whether the code never runs without a transaction. */
-    boolean ensuresTransaction() {
+    public boolean ensuresTransaction() {
         return this == REQUIRED || this == MANDATORY || this == REQUIRES_NEW || this == NESTED;
     }
 
     /** Returns what is left if a transaction that the boundary begins cannot be relied on. */
-    Propagation withoutOwnTransaction() {
+    public Propagation withoutOwnTransaction() {
         return joins() ? SUPPORTS : UNKNOWN;
     }
 }
