@@ -28,6 +28,7 @@ record BoundKeys(DeclaredSql declared, SqlUse use) {
                                 ? all.elements().get(ordinal)
                                 : value)
                         .map(new KeyNames(body)::of)
+                        .map(KeyName::text)
                         .orElse(RowKeys.UNKNOWN))
                 .reduce((one, other) -> one.equals(other) ? one : RowKeys.UNKNOWN)
                 .orElse(RowKeys.UNKNOWN));
@@ -50,11 +51,13 @@ record BoundKeys(DeclaredSql declared, SqlUse use) {
                     boolean isProperty = name.contains(".")
                             || (!name.equals(parameters.get(position).name())
                                     && declared.module().field(type, name).isPresent());
-                    return "{" + position + "}"
-                            + (isProperty
-                                    ? "." + Names.property(Names.simple(name).replace("()", ""))
-                                    : "");
+                    KeyName parameter = KeyName.parameter(position);
+                    return isProperty
+                            ? parameter.property(
+                                    Names.property(Names.simple(name).replace("()", "")))
+                            : parameter;
                 })
+                .map(KeyName::text)
                 .orElse(RowKeys.UNKNOWN));
     }
 }

@@ -31,6 +31,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.ClaimCallers;
+import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
@@ -39,6 +40,7 @@ import dev.fencing.rule.context.Protocols;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -168,30 +170,35 @@ public final class ClaimEntityCheck {
 
     /** Whether a claim method, or a helper of it, claims a locked entity. */
     private boolean claimsEntity(Member member) {
-        return !claimed.isEmpty()
-                && ClaimCallers.of(graph.module()).has(member.method().name())
-                && graph.module().methods().callee(member).claims()
-                && Worklist.closure(
-                                graph.module()
-                                        .methods()
-                                        .bodies(graph.module().methods().callee(member)),
-                                next -> Links.of(graph).from(next).stream().map(Links.Link::callee))
-                        .stream()
-                        .flatMap(changes::allIn)
-                        .flatMap(each -> each.found().stream())
-                        .anyMatch(each -> each.role() == RowStatement.Role.CLAIM);
+        ProgramIndex module = graph.module();
+        if (claimed.isEmpty() || !ClaimCallers.of(module).has(member.method().name())) {
+            return false;
+        }
+        Callee callee = module.methods().callee(member);
+        if (!callee.claims()) {
+            return false;
+        }
+        Set<Member> reached = Worklist.closure(
+                module.methods().bodies(callee),
+                next -> Links.of(graph).from(next).stream().map(Links.Link::callee));
+        return reached.stream()
+                .flatMap(changes::allIn)
+                .flatMap(each -> each.found().stream())
+                .anyMatch(each -> each.role() == RowStatement.Role.CLAIM);
     }
 
     /** Checks what dirty checking writes for a method. */
     private boolean areChangesProved(Member member, RowStatementCheck rules, FileFindings findings) {
-        boolean areProved = true;
+        // Each unproved change gets its finding, so the search goes on after the first.
+        List<Span> unproved = new ArrayList<>();
         for (Claimed each : claimed) {
             for (Span site : changes.dirtyIn(member, each.entity()).keySet()) {
-                areProved &=
-                        isProved(member, site, changes.at(member, site), each.table(), DIRTY_CHECK, rules, findings);
+                if (!isProved(member, site, changes.at(member, site), each.table(), DIRTY_CHECK, rules, findings)) {
+                    unproved.add(site);
+                }
             }
         }
-        return areProved;
+        return unproved.isEmpty();
     }
 
     private boolean isProved(
@@ -233,9 +240,10 @@ public final class ClaimEntityCheck {
 
     private boolean mayBeOfLockedEntity(Mention at, ClaimTable table) {
         // The result of a save is managed too, and its changes are not followed.
-        return (!graph.body(at.member()).syntax().isUsed(at.at())
-                        || orm.changesIn(at.member()).stream()
-                                .noneMatch(each -> each.origin().source() == Change.Source.SAVED))
+        boolean mayChangeResult = graph.body(at.member()).syntax().isUsed(at.at())
+                && orm.changesIn(at.member()).stream()
+                        .anyMatch(each -> each.origin().source() == Change.Source.SAVED);
+        return !mayChangeResult
                 && claimed.stream()
                         .anyMatch(each -> each.table().equals(table)
                                 && each.entity().tracked()

@@ -118,17 +118,23 @@ public final class ClaimMethodCheck {
             return mayClaim(statements);
         }
         List<Member> bodies = module.methods().bodies(callee);
-        // A repository derives only a query from such a name.
         return bodies.isEmpty()
-                ? !(QueryResults.isQuery(callee.name())
-                        && new Repositories(module)
-                                .entity(StaticType.of(callee.owner()))
-                                .isPresent()
-                        && module.methods()
-                                .signature(callee)
-                                .filter(each -> new MapperInterfaces(module).isMapper(each.in()))
-                                .isEmpty())
+                ? !isDerivedQuery(callee)
                 : bodies.stream().map(each -> module.methods().callee(each)).anyMatch(claiming);
+    }
+
+    /** A repository derives only a query from a name such as {@code findById}. A mapper may have any SQL for it. */
+    private boolean isDerivedQuery(Callee callee) {
+        if (!QueryResults.isQuery(callee.name())) {
+            return false;
+        }
+        boolean isOfRepository =
+                new Repositories(module).entity(StaticType.of(callee.owner())).isPresent();
+        return isOfRepository
+                && module.methods()
+                        .signature(callee)
+                        .filter(each -> new MapperInterfaces(module).isMapper(each.in()))
+                        .isEmpty();
     }
 
     private boolean mayClaim(MethodState body) {

@@ -33,6 +33,13 @@ record ClaimPath(Optional<Span> claim, Outcome outcome, Map<String, ClaimValue> 
         return outcome == Outcome.ALL;
     }
 
+    /** Returns the claims of the call that the path has tried last. One call may run several statements. */
+    Stream<ClaimSteps.Claim> lastOf(List<ClaimSteps.Claim> claims) {
+        return claim.stream()
+                .flatMap(call ->
+                        claims.stream().filter(each -> each.call().span().equals(call)));
+    }
+
     ClaimPath after(Span call, Outcome result) {
         return new ClaimPath(Optional.of(call), result, variables, value);
     }

@@ -66,17 +66,17 @@ final class ClaimResultCheck {
         }
         int earlier = body.problems().size();
         List<ClaimPath> results = new WonClaims(body, steps, summaries, Set.of()).results(ClaimPath.START);
-        boolean known = new ClaimedEpochs(body, values, claims, reads).check()
+        boolean hasEpochAlready = new ClaimedEpochs(body, values, claims, reads).check()
                 || claims.stream().anyMatch(this::returnsRows);
         List<ClaimSteps.Claim> unverified = new ArrayList<>(claims);
         for (ClaimSteps.Read read : reads) {
             List<ClaimSteps.Claim> before = claims.stream()
                     .filter(claim -> precedes(claim.call(), read.call()))
                     .toList();
-            // A read between two claims belongs to the second, and a whole row may be read for its other columns.
-            if (before.size() < claims.size()
-                    || (known && read.query().kind() == EpochQuery.Kind.ROW)
-                    || !isReturned(read.call())) {
+            // A read between two claims belongs to the second.
+            boolean precedesClaim = before.size() < claims.size();
+            boolean isForOtherColumns = hasEpochAlready && read.query().kind() == EpochQuery.Kind.ROW;
+            if (precedesClaim || isForOtherColumns || !isReturned(read.call())) {
                 continue;
             }
             if (before.stream().noneMatch(claim -> Collections.disjoint(claim.tickets(), read.tickets()))) {
@@ -91,6 +91,7 @@ final class ClaimResultCheck {
                 .filter(claim ->
                         !claim.grant().certain() && checked.add(claim.call().span()))
                 .forEach(this::checkCount);
+        // The remaining rules would report the same mistake again.
         if (body.problems().size() == earlier) {
             checkWon(results);
         }
@@ -206,10 +207,13 @@ final class ClaimResultCheck {
                         .nodes(Statement.Loop.class)
                         .anyMatch(loop -> loop.span().contains(at))
                 || body.types().syntax().enclosingClosure(claim.call()).isPresent();
-        return analysis.defects().stream()
-                        .anyMatch(defect -> defect.kind() == ResultAnalysis.Kind.IGNORED
-                                && defect.at().equals(at))
-                || (analysis.summary().hides() && !repeated && !method.isVoid());
+        if (analysis.defects().stream()
+                .anyMatch(defect -> defect.kind() == ResultAnalysis.Kind.IGNORED
+                        && defect.at().equals(at))) {
+            return true;
+        }
+        // The count is tested, but the result does not tell the caller that the only attempt was lost.
+        return analysis.summary().hides() && !repeated && !method.isVoid();
     }
 
     private static boolean returnsCount(Callee callee) {

@@ -64,7 +64,15 @@ final class ClaimSteps {
             Set<String> tickets,
             RowKeys keys,
             ClaimOutput output,
-            Set<String> inSession) {}
+            Set<String> inSession) {
+
+        /**
+         * Whether the call is named like {@code batchUpdate} or {@code executeBatch}. What it executes is not examined.
+         */
+        boolean isNamedAsBatch() {
+            return call.name().matches("batch.*|.*Batch");
+        }
+    }
 
     /**
      * A call that reads the epoch, itself or in its callee.

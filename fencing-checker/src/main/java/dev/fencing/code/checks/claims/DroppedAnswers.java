@@ -44,7 +44,7 @@ record DroppedAnswers(
             return;
         }
         for (Expression call : body.callsInOrder()) {
-            if (isOfLock(call)
+            if (dropsResultOfLock(call)
                     && dropsCountOfHelper(call, new HashSet<>()).isEmpty()
                     && last.hasDependentWork(body, call)) {
                 body.report(
@@ -53,9 +53,7 @@ record DroppedAnswers(
                         "The result of '" + Trees.methodOf(call)
                                 + "' tells whether its claim check has found the job, but the worker goes on without testing it.",
                         "Return or throw if it has not.");
-            } else if (((reaps(call) && isIgnored(call))
-                            || dropsCountOfHelper(call, new HashSet<>()).orElse(false))
-                    && last.hasWorkInIteration(body, call)) {
+            } else if (dropsCountOfReaper(call) && last.hasWorkInIteration(body, call)) {
                 body.problems()
                         .add(new Problem(
                                         Rule.FencedResultIgnored,
@@ -67,22 +65,32 @@ record DroppedAnswers(
         }
     }
 
-    private boolean isOfLock(Expression call) {
-        return body.site(call)
-                        .filter(summaries::sharesClaim)
-                        .flatMap(CallSite::callee)
-                        .filter(callee -> Callee.COUNTS.contains(callee.result()))
-                        // A method that returns the key of the locked row answers with null, and not with 0.
-                        .filter(callee -> callee.result().endsWith("Boolean") || !isTestedForNull(call))
-                        .filter(callee -> body.module().methods().bodies(callee).stream()
-                                .anyMatch(Locks.of(body.module())::reportsMissedCheck))
-                        .isPresent()
-                // This analyses the whole body, so it comes last.
-                && new BodyCalls(body, summaries, use -> false, (site, at) -> false)
-                        .summary(call)
-                        .result()
-                        .isEmpty()
-                && isIgnored(call);
+    private boolean dropsCountOfReaper(Expression call) {
+        if (reaps(call) && isIgnored(call)) {
+            return true;
+        }
+        return dropsCountOfHelper(call, new HashSet<>()).orElse(false);
+    }
+
+    private boolean dropsResultOfLock(Expression call) {
+        Callee callee = body.site(call)
+                .filter(summaries::sharesClaim)
+                .flatMap(CallSite::callee)
+                .orElse(null);
+        if (callee == null || !Callee.COUNTS.contains(callee.result())) {
+            return false;
+        }
+        if (!callee.result().endsWith("Boolean") && isTestedForNull(call)) {
+            // A method that returns the key of the locked row answers with null, and not with 0.
+            return false;
+        }
+        if (body.module().methods().bodies(callee).stream().noneMatch(Locks.of(body.module())::reportsMissedCheck)) {
+            // The result says nothing about a claim check.
+            return false;
+        }
+        // This analyses the whole body, so it comes last.
+        BodyCalls facts = new BodyCalls(body, summaries, use -> false, (site, at) -> false);
+        return facts.summary(call).result().isEmpty() && isIgnored(call);
     }
 
     private boolean isTestedForNull(Expression call) {

@@ -52,14 +52,7 @@ record GeneratedQuery(
                 || Libraries.ALL.accessesDatabase(typed.owner(call))
                 || body.module().withSupertypes(typed.owner(call)).stream()
                         .anyMatch(type -> ManagedEntities.isFinder(type, call.name()));
-        if (!isOfDatabase
-                || typed.targetsWithBody(call).stream().anyMatch(each -> !each.isCompiled())
-                || typed.operations(call).stream()
-                        .anyMatch(each -> each instanceof Operation.Passes
-                                || each instanceof Operation.WritesOwn
-                                || each instanceof Operation.WritesEntity)
-                || call.arguments().stream().anyMatch(Trees::isFunction)
-                || !typed.syntax().isUsed(call)) {
+        if (!isOfDatabase || !returnsLoadedRows(typed, call)) {
             return Optional.empty();
         }
         // Without a class path, only the receiver shows what an inherited method returns.
@@ -68,6 +61,19 @@ record GeneratedQuery(
                         || stored.isEmpty()
                 ? Optional.of(result.name())
                 : stored.map(StaticType::name);
+    }
+
+    private static boolean returnsLoadedRows(TypedBody body, Expression.Call call) {
+        if (body.targetsWithBody(call).stream().anyMatch(each -> !each.isCompiled())) {
+            // The queries of a method in the sources are found in its body.
+            return false;
+        }
+        boolean passesOnOrWrites = body.operations(call).stream()
+                .anyMatch(each -> each instanceof Operation.Passes
+                        || each instanceof Operation.WritesOwn
+                        || each instanceof Operation.WritesEntity);
+        boolean hasCallback = call.arguments().stream().anyMatch(Trees::isFunction);
+        return !passesOnOrWrites && !hasCallback && body.syntax().isUsed(call);
     }
 
     ClaimSteps.Read read(LockedValues traced) {
@@ -132,6 +138,7 @@ record GeneratedQuery(
                         ? Stream.concat(Stream.of(each), id.arguments().stream())
                         : Stream.of(each))
                 .map(new KeyNames(body)::of)
+                .map(KeyName::text)
                 .toList();
         return new RowKeys(
                 table,

@@ -82,15 +82,7 @@ public final class JobChanges {
         TypedBody body = orm.graph().body(member);
         for (Entities.Entity job : jobs) {
             for (Expression.Call call : body.syntax().calls()) {
-                if ((ManagedEntities.insertsOrUpdates(call.name())
-                                || ManagedEntities.updates(call.name())
-                                || ManagedEntities.deletes(call.name()))
-                        && body.targetsWithBody(call).isEmpty()
-                        && !Containers.isContainer(body.owner(call))
-                        && call.arguments().size() < 2
-                        && call.arguments().stream()
-                                .allMatch(each -> orm.graph()
-                                        .mayBe(body.type(each).content().name(), job.className()))) {
+                if (savesOrDeletes(body, call, job)) {
                     found.putIfAbsent(call.span(), new HeldRows.Change(Set.of(), Set.of(), Set.of()));
                 }
             }
@@ -109,6 +101,25 @@ public final class JobChanges {
             });
         }
         return found;
+    }
+
+    /** Whether a call may be a library's save or delete of a job. */
+    private boolean savesOrDeletes(TypedBody body, Expression.Call call, Entities.Entity job) {
+        String name = call.name();
+        boolean writes = ManagedEntities.insertsOrUpdates(name)
+                || ManagedEntities.updates(name)
+                || ManagedEntities.deletes(name);
+        if (!writes) {
+            return false;
+        }
+        if (!body.targetsWithBody(call).isEmpty() || Containers.isContainer(body.owner(call))) {
+            // A method with a body is judged by that body, and list.remove(job) writes nothing.
+            return false;
+        }
+        return call.arguments().size() < 2
+                && call.arguments().stream()
+                        .allMatch(each ->
+                                orm.graph().mayBe(body.type(each).content().name(), job.className()));
     }
 
     private boolean isImmutable(Attribute attribute) {

@@ -15,7 +15,6 @@ import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Lambdas;
@@ -146,17 +145,23 @@ final class JobWork {
     }
 
     boolean is(MethodState body, Expression code, Expression acknowledgement) {
-        Span at = acknowledgement.span();
-        // The callback that contains the statement has been judged itself.
-        boolean isJudged = code.span().equals(at)
-                || (acknowledgement instanceof Expression.Call runner
-                        && runner.arguments().stream()
-                                .anyMatch(each -> Lambdas.isClosure(each)
-                                        && each.span().contains(code.span())
-                                        && steps.of(body).acknowledgements().stream()
-                                                .anyMatch(step -> each.span()
-                                                        .contains(step.call().span()))));
-        return !isJudged && is(body, code) && !prepares(body, code, acknowledgement);
+        if (code.span().equals(acknowledgement.span()) || isInJudgedCallback(body, code, acknowledgement)) {
+            return false;
+        }
+        return is(body, code) && !prepares(body, code, acknowledgement);
+    }
+
+    /** The callback that contains the statement has been judged itself, before the call that runs it. */
+    private boolean isInJudgedCallback(MethodState body, Expression code, Expression acknowledgement) {
+        if (!(acknowledgement instanceof Expression.Call runner)) {
+            return false;
+        }
+        return runner.arguments().stream()
+                .filter(Lambdas::isClosure)
+                .map(Expression::span)
+                .filter(callback -> callback.contains(code.span()))
+                .anyMatch(callback -> steps.of(body).acknowledgements().stream()
+                        .anyMatch(step -> callback.contains(step.call().span())));
     }
 
     /** Whether a library's call only makes or binds the statement, or runs the callback that contains it. */
@@ -168,15 +173,16 @@ final class JobWork {
         }
         BodySyntax syntax = body.types().syntax();
         Expression.Call call = syntax.asCall(code);
-        return syntax.chain(statement).anyMatch(each -> each.span().equals(code.span()))
-                || body.site(code)
-                        .filter(site -> site.is(Operation.Binds.class))
-                        .isPresent()
-                || (!body.executedBy(statement).isEmpty() && statement.span().contains(code.span()))
-                || (CallbackUse.runsOnce(call.name())
-                        && call.arguments().stream()
-                                .anyMatch(each -> each instanceof Expression.Lambda
-                                        && each.span().contains(statement.span())));
+        boolean isInChain = syntax.chain(statement).anyMatch(each -> each.span().equals(code.span()));
+        boolean binds =
+                body.site(code).filter(site -> site.is(Operation.Binds.class)).isPresent();
+        boolean isOperand =
+                !body.executedBy(statement).isEmpty() && statement.span().contains(code.span());
+        boolean runsStatement = CallbackUse.runsOnce(call.name())
+                && call.arguments().stream()
+                        .anyMatch(each ->
+                                each instanceof Expression.Lambda && each.span().contains(statement.span()));
+        return isInChain || binds || isOperand || runsStatement;
     }
 
     private boolean is(MethodState body, Expression code) {

@@ -15,27 +15,31 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.proof.claim.RowKeys;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names the keys in a method, so that two expressions share a name only if they denote the same jobs. A collection has
- * the name of its elements, and a part of it has another. The first parameter is called <code>{0}</code>.
+ * Gives the expressions of a method their {@link KeyName}, to tell whether two statements select the same jobs.
+ *
+ * <pre>{@code
+ * long id = job.getId();
+ * jobs.claim(id);
+ * return jobs.find(job.getId());   // the same name, and so the same row
+ * }</pre>
+ *
+ * <p>A variable has the name of its value, and gets a new one with each assignment. A query, or an expression that is
+ * not understood, is named by its position, and so matches only itself. Fields, getters and the functions of a key are
+ * assumed to give the same value each time.
  */
 record KeyNames(MethodState body) {
 
-    private static final Pattern PARAMETER = Pattern.compile("\\{(\\d{1,3})}");
-
-    String of(Expression value) {
+    KeyName of(Expression value) {
         // A name can double with each variable that it passes.
-        String name = name(value);
-        Budget.spend(20L + name.length());
+        KeyName name = name(value);
+        Budget.spend(20L + name.text().length());
         return name;
     }
 
-    private String name(Expression value) {
+    private KeyName name(Expression value) {
         BodySyntax syntax = body.types().syntax();
         List<Expression> same = syntax.sources().operands(value);
         Optional<LocalVariable> variable = syntax.variable(value);
@@ -46,34 +50,32 @@ record KeyNames(MethodState body) {
         } else if (value instanceof Expression.Call call) {
             return ofCall(call);
         } else if (value instanceof Expression.Text text) {
-            return "'" + text.text().text();
+            return KeyName.literal(text.text().text());
         } else if (value instanceof Expression.Value literal) {
-            return "'" + literal.asWritten().replace("L", "");
+            return KeyName.literal(literal.asWritten().replace("L", ""));
         } else if (value instanceof Expression.Select select && !Trees.isThis(select.target())) {
-            return of(select.target()) + "." + select.name();
+            return of(select.target()).property(select.name());
         } else if (value instanceof Expression.Element element) {
-            return of(element.array()) + ".get(" + of(element.index()) + ")";
+            return of(element.array()).arrayElement(of(element.index()));
         } else if (value instanceof Expression.Array array && !array.elements().isEmpty()) {
-            return ofAll(array.elements());
+            return KeyName.tuple(ofAll(array.elements()));
         } else if (value instanceof Expression.Concatenation sum) {
-            return ofAll(sum.parts());
+            return KeyName.tuple(ofAll(sum.parts()));
         }
-        return Trees.nameOf(value).isEmpty() ? unique(value.span()) : Trees.nameOf(value);
+        return Trees.nameOf(value).isEmpty() ? unique(value.span()) : KeyName.field(Trees.nameOf(value));
     }
 
     /** Translates the names in a callee to those of its arguments. */
     RowKeys at(Expression.Call call, RowKeys inCallee) {
         return withList(
-                call,
-                inCallee.renamed(name -> PARAMETER.matcher(name).replaceAll(parameter -> {
-                    int position = Integer.parseInt(parameter.group(1));
-                    return Matcher.quoteReplacement(
-                            body.types().syntax().isReference(call)
-                                    ? referenceInput(call)
-                                    : position < call.arguments().size()
-                                            ? of(call.arguments().get(position))
-                                            : RowKeys.UNKNOWN);
-                })));
+                call, KeyName.replaceIn(inCallee, name -> name.withArguments(position -> ofArgument(call, position))));
+    }
+
+    private KeyName ofArgument(Expression.Call call, int position) {
+        if (body.types().syntax().isReference(call)) {
+            return referenceInput(call);
+        }
+        return position < call.arguments().size() ? of(call.arguments().get(position)) : KeyName.UNKNOWN;
     }
 
     /**
@@ -88,15 +90,17 @@ record KeyNames(MethodState body) {
                         && Trees.find(loop, Expression.Call.class).anyMatch(each -> addsTo(call, each)))
                 .toList();
         if (!filling.stream().allMatch(loop -> addsEach(loop, call))) {
-            return keys.renamed(any -> RowKeys.UNKNOWN);
+            return KeyName.replaceIn(keys, any -> KeyName.UNKNOWN);
         }
-        List<String> lists = keys.isList()
+        List<KeyName> lists = keys.isList()
                 ? collectionsIn(call).toList()
                 : filling.stream()
                         .flatMap(loop -> loop.over().stream())
                         .map(this::of)
                         .toList();
-        return lists.size() == 1 ? keys.renamed(name -> name.equals(RowKeys.UNKNOWN) ? lists.get(0) : name) : keys;
+        return lists.size() == 1
+                ? KeyName.replaceIn(keys, name -> name.equals(KeyName.UNKNOWN) ? lists.get(0) : name)
+                : keys;
     }
 
     private boolean addsTo(Expression.Call batch, Expression code) {
@@ -112,7 +116,7 @@ record KeyNames(MethodState body) {
                         .anyMatch(each -> each instanceof Statement.Run run && addsTo(batch, run.expression()));
     }
 
-    Stream<String> collectionsIn(Expression.Call call) {
+    Stream<KeyName> collectionsIn(Expression.Call call) {
         return call.arguments().stream()
                 .filter(each -> isCollection(body.types().type(each).name())
                         || Trees.methodOf(each).equals("toArray"))
@@ -125,64 +129,57 @@ record KeyNames(MethodState body) {
     }
 
     /** Returns the variables that have no element besides those from which the named keys were taken. */
-    Stream<String> variablesBehind(String keys) {
+    Stream<String> variablesBehind(KeyName keys) {
         BodySyntax syntax = body.types().syntax();
         return syntax.variables().stream()
                 .flatMap(each -> syntax.uses(each.declaration()).stream())
-                .filter(use -> covers(keys, of(use)))
+                .filter(use -> keys.covers(of(use)))
                 .map(Trees::nameOf)
                 .distinct();
     }
 
-    /** Whether the named keys are taken from every element of a collection. */
-    static boolean covers(String keys, String collection) {
-        return keys.contains(collection) && !keys.contains(collection + "[") && !keys.contains(collection + ".get(");
-    }
-
-    /** Whether a key and a value come from different positions in one list. */
-    static boolean areOtherElements(String key, String value) {
-        return value.endsWith("]")
-                && key.startsWith(value.substring(0, value.indexOf('[') + 1))
-                && value.contains("[")
-                && !key.startsWith(value);
-    }
-
     /** Returns the collection of which a loop visits every element, itself or by its index. */
     static Optional<Expression> visitedBy(Statement.Loop loop) {
-        if (loop.before().size() == 1
-                && loop.before().get(0) instanceof Statement.Local index
-                && index.initializer()
-                        .filter(first -> Trees.isLiteral(first, "0"))
-                        .isPresent()
-                && loop.after().size() == 1
-                && loop.after().get(0) instanceof Expression.Operation step
-                && step.operator().contains("++")
-                && loop.condition().orElse(null) instanceof Expression.Operation test
-                && test.operator().equals("<")
-                && Trees.nameOf(test.operands().get(0)).equals(index.name())) {
-            Expression bound = test.operands().get(1);
-            if (bound instanceof Expression.Call size && size.name().equals("size")) {
-                return size.receiver();
-            } else if (bound instanceof Expression.Select length
-                    && length.name().equals("length")) {
-                return Optional.of(length.target());
-            }
+        Expression bound = upperBound(loop).orElse(null);
+        if (bound instanceof Expression.Call size && size.name().equals("size")) {
+            return size.receiver();
+        } else if (bound instanceof Expression.Select length && length.name().equals("length")) {
+            return Optional.of(length.target());
         }
         return loop.over();
     }
 
-    private String ofVariable(Expression use, LocalVariable variable) {
+    /** Returns {@code n} for {@code for (int i = 0; i < n; i++)}. */
+    private static Optional<Expression> upperBound(Statement.Loop loop) {
+        if (loop.before().size() != 1
+                || !(loop.before().get(0) instanceof Statement.Local index)
+                || !(loop.condition().orElse(null) instanceof Expression.Operation test)) {
+            return Optional.empty();
+        }
+        boolean startsAtZero =
+                index.initializer().filter(first -> Trees.isLiteral(first, "0")).isPresent();
+        boolean increments = loop.after().size() == 1
+                && loop.after().get(0) instanceof Expression.Operation step
+                && step.operator().contains("++");
+        boolean testsIndex = test.operator().equals("<")
+                && Trees.nameOf(test.operands().get(0)).equals(index.name());
+        return startsAtZero && increments && testsIndex
+                ? Optional.of(test.operands().get(1))
+                : Optional.empty();
+    }
+
+    private KeyName ofVariable(Expression use, LocalVariable variable) {
         BodySyntax syntax = body.types().syntax();
         long changes = syntax.uses(variable.declaration()).stream()
                 .filter(each -> each.span().end() <= use.span().start()
                         && syntax.change(each).isPresent())
                 .count();
-        String own = "<" + Trees.nameOf(use) + changes + unique(variable.span());
+        KeyName own = KeyName.variable(Trees.nameOf(use), changes, unique(variable.span()));
         int position = body.types().member().positionOf(variable);
         if (syntax.isReassigned(use)) {
             return own;
         } else if (position >= 0) {
-            return "{" + position + "}";
+            return KeyName.parameter(position);
         } else if (syntax.container(variable.declaration()).orElse(null) instanceof Statement.Loop loop) {
             return loop.over().map(this::of).orElse(own);
         }
@@ -194,7 +191,7 @@ record KeyNames(MethodState body) {
                 .orElse(own);
     }
 
-    private String referenceInput(Expression.Call call) {
+    private KeyName referenceInput(Expression.Call call) {
         return body.types()
                 .syntax()
                 .nodes(Expression.Reference.class)
@@ -202,7 +199,7 @@ record KeyNames(MethodState body) {
                 .findFirst()
                 .flatMap(this::input)
                 .map(this::of)
-                .orElse(RowKeys.UNKNOWN);
+                .orElse(KeyName.UNKNOWN);
     }
 
     /** Returns the collection whose elements a callback receives. */
@@ -215,7 +212,7 @@ record KeyNames(MethodState body) {
         });
     }
 
-    private String ofCall(Expression.Call call) {
+    private KeyName ofCall(Expression.Call call) {
         BodySyntax syntax = body.types().syntax();
         String method = call.name();
         List<Expression> arguments = call.arguments();
@@ -224,37 +221,37 @@ record KeyNames(MethodState body) {
             return unique(call.span());
         } else if (body.types().isStatic(call) || receiver == null) {
             // A conversion of a key gives the same value each time, but a generator does not.
-            return arguments.isEmpty() ? unique(call.span()) : method + ofAll(arguments);
+            return arguments.isEmpty() ? unique(call.span()) : KeyName.function(method, ofAll(arguments));
         } else if (Containers.collects(method)
                 || (method.equals("get") && arguments.isEmpty())
                 || method.matches("stream|list|toArray|toString|orElseThrow")) {
             return of(receiver);
         } else if (method.equals("map") && arguments.size() == 1) {
             if (arguments.get(0) instanceof Expression.Reference getter) {
-                return of(receiver) + "." + Names.property(getter.name());
+                return of(receiver).property(Names.property(getter.name()));
             }
             List<Expression> results = syntax.results(arguments.get(0));
             return results.size() == 1 ? of(results.get(0)) : unique(call.span());
         } else if (syntax.variable(Trees.root(call)).isEmpty()) {
             return arguments.isEmpty() && !Names.property(method).equals(method)
-                    ? of(receiver) + "." + Names.property(method)
+                    ? of(receiver).property(Names.property(method))
                     : unique(call.span());
         } else if (Containers.returnsElement(method, arguments.size()) || QueryResults.readsColumn(method)) {
-            return of(receiver)
-                    + (body.types().type(receiver).name().endsWith("List")
-                            ? "[" + method + ofAll(arguments) + "]"
-                            : "." + method + ofAll(arguments));
+            KeyName container = of(receiver);
+            return body.types().type(receiver).name().endsWith("List")
+                    ? container.listElement(method, ofAll(arguments))
+                    : container.entry(method, ofAll(arguments));
         }
         return arguments.isEmpty() && !Containers.isTerminal(method)
-                ? of(receiver) + "." + Names.property(method)
+                ? of(receiver).property(Names.property(method))
                 : unique(call.span());
     }
 
-    private String ofAll(List<Expression> values) {
-        return values.stream().map(this::of).collect(Collectors.joining(",", "(", ")"));
+    private List<KeyName> ofAll(List<Expression> values) {
+        return values.stream().map(this::of).toList();
     }
 
-    private String unique(Span at) {
-        return "<" + body.place().in().type().name() + ":" + at.start() + "-" + at.end() + ">";
+    private KeyName unique(Span at) {
+        return KeyName.opaque(body.place().in().type().name(), at);
     }
 }

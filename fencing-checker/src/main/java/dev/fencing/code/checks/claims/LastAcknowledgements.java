@@ -107,7 +107,7 @@ public final class LastAcknowledgements {
 
     /** Whether each statement that checks a claim in a loop selects the loop's element by its own key. */
     private boolean checksEach(MethodState body, Expression over, Span iteration) {
-        String element = new KeyNames(body).of(over);
+        KeyName element = new KeyNames(body).of(over);
         List<RowKeys> checked = Stream.concat(
                         steps.of(body).acknowledgements().stream()
                                 .filter(each -> iteration.contains(each.call().span()))
@@ -116,15 +116,19 @@ public final class LastAcknowledgements {
                                 .filter(each -> iteration.contains(each.call().span()))
                                 .map(ClaimSteps.Lock::keys))
                 .toList();
-        return !checked.isEmpty()
-                && checked.stream()
-                        .allMatch(keys -> keys.table().hasTicket()
-                                && keys.selectsOneRow()
-                                && keys.names()
-                                        .anyMatch(name -> name.equals(element)
-                                                || (Names.parent(name).equals(element)
-                                                        && keys.values()
-                                                                .containsKey(Names.snakeCase(Names.simple(name))))));
+        return !checked.isEmpty() && checked.stream().allMatch(keys -> selectsOnly(element, keys));
+    }
+
+    private static boolean selectsOnly(KeyName element, RowKeys keys) {
+        if (!keys.table().hasTicket() || !keys.selectsOneRow()) {
+            return false;
+        }
+        // The element is the key itself, or a job whose property is named after a key column.
+        Predicate<KeyName> isKeyProperty = name -> name.propertyOf(element)
+                .map(Names::snakeCase)
+                .filter(keys.values()::containsKey)
+                .isPresent();
+        return KeyName.allIn(keys).anyMatch(name -> name.equals(element) || isKeyProperty.test(name));
     }
 
     /** Whether something may commit with a call, or work follows it in its iteration, here or in a caller. */
@@ -137,13 +141,7 @@ public final class LastAcknowledgements {
             MethodState in = each.member().equals(body.types().member())
                     ? body
                     : work.bodyOf(each.member()).orElse(null);
-            if (in == null
-                    || new DeclaredTransactions(graph).written(each.member()).isPresent()
-                    || callAt(in, each.at().span())
-                            .map(own ->
-                                    in.types().syntax().enclosingClosure(own).isPresent()
-                                            || hasWorkInIteration(in, own))
-                            .orElse(true)) {
+            if (in == null || mayHaveWorkAround(in, each)) {
                 return true;
             }
             if (in.types()
@@ -155,6 +153,19 @@ public final class LastAcknowledgements {
             }
         }
         return false;
+    }
+
+    private boolean mayHaveWorkAround(MethodState body, Mention site) {
+        if (new DeclaredTransactions(graph).written(site.member()).isPresent()) {
+            // Earlier writes commit with the call.
+            return true;
+        }
+        Optional<Expression> call = callAt(body, site.at().span());
+        if (call.isEmpty() || body.types().syntax().enclosingClosure(call.get()).isPresent()) {
+            // What follows a callback, or a call that was not evaluated, is unknown.
+            return true;
+        }
+        return hasWorkInIteration(body, call.get());
     }
 
     /** Whether work follows a call in its iteration, callback or method. */
@@ -211,36 +222,46 @@ public final class LastAcknowledgements {
                 ? lambda.body()
                 : body.code().get(0);
         FollowingCode.Found found = new FollowingCode(
-                        body.types().syntax(),
-                        call,
-                        loop -> (inside.hasClaimed()
-                                        || body.claimLoops().contains(loop.span())
-                                        || claimsItself(body, loop.body(), call)
-                                        || claimsInCondition(body, loop, call))
-                                && !carriesValues(body.types().syntax(), loop),
-                        work.throwing(body))
+                        body.types().syntax(), call, loop -> isOverJobs(body, loop, call, inside), work.throwing(body))
                 .in(code, inside.mayReturn(), inside.mayThrow(), inside.result());
         List<Statement> following = found.statements();
-        if (following.stream().anyMatch(each -> each.span().contains(call.span()) || work.isIn(body, each, call))
-                || (inside.mayReturn()
-                        && Trees.find(code, Expression.class)
-                                .anyMatch(each -> FollowingCode.completesStatement(code, call, each)
-                                        && work.is(body, each, call)))
-                || work.closesResource(body, code, call)) {
+        if (following.stream().anyMatch(each -> each.span().contains(call.span()) || work.isIn(body, each, call))) {
+            // The call runs again for the same job, or work follows it.
             return false;
         }
-        Passed passed = new Passed(
-                inside.hasWorked() || work.isIn(body, code, call),
-                inside.hasClaimed()
-                        || claimsItself(body, code, call)
-                        || Trees.find(code, Statement.Loop.class).anyMatch(loop -> claimsInCondition(body, loop, call)),
-                inside.mayThrow() || !found.mayReturn() || following.stream().anyMatch(work.throwing(body)),
-                // Whoever runs a callback may catch its exception.
-                found.mayReturn() || closure.isPresent(),
-                found.result());
+        if (inside.mayReturn() && hasWorkInSameStatement(body, code, call)) {
+            return false;
+        }
+        if (work.closesResource(body, code, call)) {
+            return false;
+        }
+        boolean hasWorked = inside.hasWorked() || work.isIn(body, code, call);
+        boolean hasClaimed = inside.hasClaimed()
+                || claimsItself(body, code, call)
+                || Trees.find(code, Statement.Loop.class).anyMatch(loop -> claimsInCondition(body, loop, call));
+        boolean mayThrow =
+                inside.mayThrow() || !found.mayReturn() || following.stream().anyMatch(work.throwing(body));
+        // Whoever runs a callback may catch its exception.
+        boolean mayReturn = found.mayReturn() || closure.isPresent();
+        Passed passed = new Passed(hasWorked, hasClaimed, mayThrow, mayReturn, found.result());
         return closure.map(callback -> endsAfterCallback(body, callback, passed.withUnknownResult()))
                 .orElseGet(() ->
                         !exits.get(new Exit(body.types().member(), passed)).contains(false));
+    }
+
+    /** Whether work uses the result at once, as in {@code send(jobs.complete(job))}. */
+    private boolean hasWorkInSameStatement(MethodState body, Statement code, Expression call) {
+        return Trees.find(code, Expression.class)
+                .anyMatch(each -> FollowingCode.completesStatement(code, call, each) && work.is(body, each, call));
+    }
+
+    /** Whether each iteration has its own claim, and uses nothing that an earlier job has computed. */
+    private boolean isOverJobs(MethodState body, Statement.Loop loop, Expression call, Passed inside) {
+        boolean hasOwnClaim = inside.hasClaimed()
+                || body.claimLoops().contains(loop.span())
+                || claimsItself(body, loop.body(), call)
+                || claimsInCondition(body, loop, call);
+        return hasOwnClaim && !carriesValues(body.types().syntax(), loop);
     }
 
     /** Whether one iteration leaves a value of its own in an outer variable, and another may read it. */
@@ -328,10 +349,12 @@ public final class LastAcknowledgements {
     private boolean endsInCallers(Member member, Passed passed) {
         List<Links.Link> links = Links.of(graph).to(member);
         boolean hasUnknownCaller = links.isEmpty() || EntryPoints.of(graph).isCalledByFramework(member);
+        // The earlier work would commit even if the statement has found no row.
         if (passed.hasWorked()
                 && new DeclaredTransactions(graph).written(member).isPresent()) {
             return false;
         }
+        // A caller that is out of view may go on with the same job.
         if (!passed.hasClaimed() && EntryPoints.of(graph).mayHaveUnseenCaller(member)) {
             return false;
         }
@@ -341,22 +364,28 @@ public final class LastAcknowledgements {
                 && (passed.hasWorked() || !member.method().isVoid())) {
             return false;
         }
-        // The publisher and the other listeners go on whatever such a listener returns or throws.
-        boolean isEntry = passed.hasClaimed()
-                && member.method().isVoid()
-                && FrameworkCalls.of(graph).isListener(member)
-                && !FrameworkCalls.of(graph).runsBeforeCommit(member)
-                && member.method().annotations().stream()
-                        .noneMatch(each -> each.value("fallbackExecution").isPresent());
+        boolean isEntry = passed.hasClaimed() && isIndependentListener(member);
         return links.stream()
-                .filter(link -> !isEntry
-                        || graph.body(link.caller()).targets(link.call()).contains(member))
+                .filter(link -> !isEntry || callsDirectly(link, member))
                 .allMatch(link -> work.bodyOf(link.caller())
                         // After any other listener, the other listeners of its event run.
-                        .filter(any ->
-                                graph.body(link.caller()).targets(link.call()).contains(member))
+                        .filter(any -> callsDirectly(link, member))
                         .flatMap(caller ->
                                 callAt(caller, link.call().span()).filter(call -> endsAfter(caller, call, passed)))
                         .isPresent());
+    }
+
+    /** The publisher and the other listeners go on whatever such a listener returns or throws. */
+    private boolean isIndependentListener(Member member) {
+        if (!member.method().isVoid() || !FrameworkCalls.of(graph).isListener(member)) {
+            return false;
+        }
+        boolean mayRunInPlace = member.method().annotations().stream()
+                .anyMatch(each -> each.value("fallbackExecution").isPresent());
+        return !FrameworkCalls.of(graph).runsBeforeCommit(member) && !mayRunInPlace;
+    }
+
+    private boolean callsDirectly(Links.Link link, Member callee) {
+        return graph.body(link.caller()).targets(link.call()).contains(callee);
     }
 }

@@ -89,7 +89,10 @@ final class OldRows {
         TypedBody typed = graph.body(body.types().member());
         boolean hasTransaction = hasOuterTransaction
                 || new DeclaredTransactions(graph).written(typed.member()).isPresent();
-        isRenewed |= typed.syntax().expressions().stream().anyMatch(each -> storesEpoch(body.module(), typed, each));
+        if (typed.syntax().expressions().stream().anyMatch(each -> storesEpoch(body.module(), typed, each))) {
+            // The code may bring an old object up to date, as with job.setEpoch(next).
+            isRenewed = true;
+        }
         ClaimSteps.Steps here = steps.of(body);
         for (Expression.Call call : typed.syntax().calls().stream()
                 .sorted(Comparator.comparingInt(each -> each.span().end()))
@@ -104,10 +107,13 @@ final class OldRows {
                     .anyMatch(each -> isRow(body, typed.type(each)));
             if (typed.targetsWithBody(call).isEmpty() || !body.executedBy(call).isEmpty()) {
                 // MyBatis can store a generated value in the argument.
-                isRenewed |= (claims && hasRow)
-                        || (ManagedEntities.isSession(typed.owner(call))
-                                && call.name().equals("refresh"));
-                hasClaimed |= claims;
+                boolean mayFillArgument = claims && hasRow;
+                if (mayFillArgument || isRefresh(typed, call)) {
+                    isRenewed = true;
+                }
+                if (claims) {
+                    hasClaimed = true;
+                }
                 if (claims || read.filter(OldRows::returnsStoredEpoch).isPresent()) {
                     // A ticket finds its row in any transaction. Any other query needs that of the claim.
                     load(
@@ -117,12 +123,19 @@ final class OldRows {
                                     || read.filter(each -> each.tickets().isEmpty())
                                             .isPresent());
                 }
-                hasOldEntity &= !PersistenceContexts.isClearedBy(typed, call);
+                if (PersistenceContexts.isClearedBy(typed, call)) {
+                    // The next query loads its entity from the database again.
+                    hasOldEntity = false;
+                }
             } else if ((claims || read.isPresent() || hasRow || hasOldEntity)
                     && !call.name().equals(BodySyntax.CONSTRUCTOR)) {
                 callees(run, call).forEach(callee -> visit(callee, hasTransaction));
             }
         }
+    }
+
+    private static boolean isRefresh(TypedBody body, Expression.Call call) {
+        return ManagedEntities.isSession(body.owner(call)) && call.name().equals("refresh");
     }
 
     /** A query, or its row mapper, may compute the epoch that the claim will store. */
@@ -143,7 +156,9 @@ final class OldRows {
                 .isPresent();
         if (!hasClaimed) {
             old.put(run.pathTo(call), Cause.READ_BEFORE);
-            hasOldEntity |= isManaged;
+            if (isManaged) {
+                hasOldEntity = true;
+            }
         } else if (isManaged && hasOldEntity && sharesContext) {
             old.put(run.pathTo(call), Cause.CACHED);
         }

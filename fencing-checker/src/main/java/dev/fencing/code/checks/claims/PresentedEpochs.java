@@ -74,15 +74,21 @@ public final class PresentedEpochs {
 
     /** Whether an epoch goes to a marked parameter of a method that only ends the claim which its callers have seen. */
     private boolean goesToReaper(MethodState.Passed passed, MethodState body) {
-        return passed.source() instanceof Source.Other
-                && body.types().syntax().calls().stream()
-                        .filter(call -> call.name().equals(passed.to()))
-                        .anyMatch(call -> IntStream.range(0, call.arguments().size())
-                                .filter(i -> call.arguments().get(i).span().equals(passed.at()))
-                                .anyMatch(i -> body.callees()
-                                        .of(call)
-                                        .filter(callee -> isReaper(callee, i) && !presents(callee, i))
-                                        .isPresent()));
+        if (!(passed.source() instanceof Source.Other)) {
+            return false;
+        }
+        return body.types().syntax().calls().stream()
+                .filter(call -> call.name().equals(passed.to()))
+                .anyMatch(call -> onlyReapsWith(body, call, passed.at()));
+    }
+
+    private boolean onlyReapsWith(MethodState body, Expression.Call call, Span argument) {
+        return IntStream.range(0, call.arguments().size())
+                .filter(i -> call.arguments().get(i).span().equals(argument))
+                .anyMatch(i -> body.callees()
+                        .of(call)
+                        .filter(callee -> isReaper(callee, i) && !presents(callee, i))
+                        .isPresent());
     }
 
     private boolean isReaper(Callee callee, int position) {
@@ -142,18 +148,25 @@ public final class PresentedEpochs {
         if (presents(callee, handed.position())) {
             return Optional.of(new MethodState.Passed(name, handed.at(), handed.source()));
         }
-        // javac cannot read a mapper file or the body in another module, so the plugin decides.
-        boolean mayPresent = View.of(module) == View.ONE_MODULE
-                && handed.position() != EpochResults.RECEIVER
-                && module.type(callee.owner()).isEmpty()
-                && Callee.COUNTS.contains(callee.result())
-                // The epoch may have been judged already, where the argument is made.
-                && body.handed().stream()
-                        .noneMatch(inner -> !inner.at().equals(handed.at())
-                                && handed.at().contains(inner.at())
-                                && presents(inner.to(), inner.position()));
-        return Optional.of(new MethodState.Passed(name, handed.at(), new Source.Unknown()))
-                .filter(any -> mayPresent);
+        return mayBePresentedOutOfView(handed, body)
+                ? Optional.of(new MethodState.Passed(name, handed.at(), new Source.Unknown()))
+                : Optional.empty();
+    }
+
+    /** javac cannot read a mapper file or the body in another module, so the plugin decides. */
+    private boolean mayBePresentedOutOfView(MethodState.Handed handed, MethodState body) {
+        if (View.of(module) != View.ONE_MODULE || handed.position() == EpochResults.RECEIVER) {
+            return false;
+        }
+        Callee callee = handed.to();
+        boolean mayBeUnseenWrite = module.type(callee.owner()).isEmpty() && Callee.COUNTS.contains(callee.result());
+        if (!mayBeUnseenWrite) {
+            return false;
+        }
+        // The epoch may have been judged already, where the argument is made.
+        return body.handed().stream()
+                .filter(inner -> !inner.at().equals(handed.at()) && handed.at().contains(inner.at()))
+                .noneMatch(inner -> presents(inner.to(), inner.position()));
     }
 
     boolean presents(Callee callee, int position) {
@@ -175,14 +188,18 @@ public final class PresentedEpochs {
         return statements.stream().anyMatch(use -> binds(use, key))
                 || bodies.stream()
                         .filter(each -> !new EpochResults(module).isClaimMethod(each))
-                        .anyMatch(each -> Locks.of(module).comparesEpoch(each, key.position())
-                                || places(
-                                                new EpochResults(module)
-                                                        .evaluate(each, Set.of(key.position()))
-                                                        .body(),
-                                                isPlainValue(key))
-                                        .findAny()
-                                        .isPresent());
+                        .anyMatch(each -> presentsInBody(each, key));
+    }
+
+    private boolean presentsInBody(Member method, Argument key) {
+        if (Locks.of(module).comparesEpoch(method, key.position())) {
+            // A comparison with a locked row is a claim check too, although no SQL binds the epoch.
+            return true;
+        }
+        MethodState body = new EpochResults(module)
+                .evaluate(method, Set.of(key.position()))
+                .body();
+        return places(body, isPlainValue(key)).findAny().isPresent();
     }
 
     /**
@@ -220,12 +237,14 @@ public final class PresentedEpochs {
                 .map(each -> module.methods().callee(each))
                 .filter(each -> !each.name().equals(BodySyntax.CONSTRUCTOR))
                 .toList();
-        return called.stream().noneMatch(each -> each.claims() || objects.carries(StaticType.of(each.result())))
-                && called.stream()
-                        .anyMatch(each -> (each.isFencedWrite()
-                                        && !each.epochs().isEmpty())
-                                || IntStream.range(0, each.parameterTypes().size())
-                                        .anyMatch(i -> objects.carries(each, i) && presents(each, i)));
+        if (called.stream().anyMatch(each -> each.claims() || objects.carries(StaticType.of(each.result())))) {
+            // The method may pass on the epoch that this callee returns, instead of its argument's.
+            return false;
+        }
+        return called.stream()
+                .anyMatch(each -> (each.isFencedWrite() && !each.epochs().isEmpty())
+                        || IntStream.range(0, each.parameterTypes().size())
+                                .anyMatch(i -> objects.carries(each, i) && presents(each, i)));
     }
 
     private static boolean isPlainValue(Argument key) {
@@ -269,10 +288,11 @@ public final class PresentedEpochs {
                 .filter(any -> key.position() != EpochResults.RECEIVER)
                 .map(member -> member.method().parameters().get(key.position()).span());
         Predicate<SqlUse.Bound> isParameter = each -> parameter.equals(Optional.of(each.at()));
-        return lockedBy(use).anyMatch(isParameter)
-                || (bound(use).filter(isParameter).anyMatch(each -> each.source() instanceof Source.Claim)
-                        && isFence(use, WriteContext.NONE)
-                        && !reaps(use, contextOf(key.callee(), use)));
+        if (lockedBy(use).anyMatch(isParameter)) {
+            return true;
+        }
+        boolean isBoundAsEpoch = bound(use).filter(isParameter).anyMatch(each -> each.source() instanceof Source.Claim);
+        return isBoundAsEpoch && isFence(use, WriteContext.NONE) && !reaps(use, contextOf(key.callee(), use));
     }
 
     /** The insert of a new job is no fence, and neither is a finder, unless it locks the row of a claim. */

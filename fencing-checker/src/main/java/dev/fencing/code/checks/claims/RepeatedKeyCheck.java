@@ -279,9 +279,11 @@ public final class RepeatedKeyCheck {
                 .map(each ->
                         Entities.of(module).column(each.owner(), each.name()).toLowerCase(Locale.ROOT))
                 .toList();
-        if (!table.declaredKey().isEmpty()
+        boolean keyIsPartOfId = !table.declaredKey().isEmpty()
                 && columns.containsAll(table.declaredKey())
-                && !table.declaredKey().containsAll(columns)
+                && !table.declaredKey().containsAll(columns);
+        // A generated column may be unique by itself.
+        if (keyIsPartOfId
                 && parts.stream()
                         .noneMatch(each -> each.annotation("GeneratedValue").isPresent())) {
             Known in = entity.in();

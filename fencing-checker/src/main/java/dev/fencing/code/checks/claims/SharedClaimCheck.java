@@ -66,16 +66,19 @@ public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
 
     private boolean isWrittenWith(Expression read) {
         Taint taint = new Taint(body.code().get(0), Set.of(), Set.of(read.span()));
-        return body.uses().stream()
-                        .filter(summaries.sql()::areFenced)
-                        .flatMap(use -> use.allBound(body.module().sql()))
-                        .filter(bound -> bound.source() instanceof Bindings.Source.Claim)
-                        .map(SqlUse.Bound::at)
-                        .anyMatch(taint::reaches)
-                || body.calls().entrySet().stream()
-                        .anyMatch(each -> each.getKey() instanceof Expression.Call call
-                                && writes(each.getValue())
-                                && claimOperands(call).map(Expression::span).anyMatch(taint::reaches));
+        boolean isBoundAsEpoch = body.uses().stream()
+                .filter(summaries.sql()::areFenced)
+                .flatMap(use -> use.allBound(body.module().sql()))
+                .filter(bound -> bound.source() instanceof Bindings.Source.Claim)
+                .map(SqlUse.Bound::at)
+                .anyMatch(taint::reaches);
+        if (isBoundAsEpoch) {
+            return true;
+        }
+        return body.calls().entrySet().stream()
+                .anyMatch(each -> each.getKey() instanceof Expression.Call call
+                        && writes(each.getValue())
+                        && claimOperands(call).map(Expression::span).anyMatch(taint::reaches));
     }
 
     private boolean writes(CallSite site) {

@@ -93,24 +93,33 @@ public record TicketFinders(DeclaredSql declared, Declarations entities) {
                 .flatMap(query -> query.requiredParts().stream())
                 .map(each -> module.fieldSignature(row, Names.property("get" + each)))
                 .toList();
-        boolean isDerived = new Repositories(module)
-                        .entity(StaticType.of(member.className()))
-                        .filter(entity -> entity.name().equals(row))
-                        .isPresent()
-                && member.method().annotations().stream()
-                        .noneMatch(each -> each.type().endsWith("Query"))
-                // A named query of that name takes precedence.
-                && module.type(row)
-                        .filter(in -> Trees.find(in.type(), Expression.Text.class)
-                                .noneMatch(each -> each.text()
-                                        .text()
-                                        .endsWith("." + member.method().name())))
-                        .isPresent();
-        return IntStream.range(0, isDerived ? attributes.size() : 0)
+        if (!isDerived(member, row)) {
+            return Optional.empty();
+        }
+        return IntStream.range(0, attributes.size())
                 .takeWhile(i -> attributes.get(i).isPresent())
                 .filter(i -> EpochTypes.of(module)
                         .isEpochColumn(attributes.get(i).orElseThrow().field()))
                 .boxed()
                 .findFirst();
+    }
+
+    /** Whether Spring Data derives the query from the method's name. A declared or named query takes precedence. */
+    private boolean isDerived(Member member, String row) {
+        ProgramIndex module = declared.module();
+        boolean returnsOwnEntity = new Repositories(module)
+                .entity(StaticType.of(member.className()))
+                .filter(entity -> entity.name().equals(row))
+                .isPresent();
+        boolean declaresQuery = member.method().annotations().stream()
+                .anyMatch(each -> each.type().endsWith("Query"));
+        if (!returnsOwnEntity || declaresQuery) {
+            return false;
+        }
+        String namedQuery = "." + member.method().name();
+        return module.type(row)
+                .filter(in -> Trees.find(in.type(), Expression.Text.class)
+                        .noneMatch(each -> each.text().text().endsWith(namedQuery)))
+                .isPresent();
     }
 }

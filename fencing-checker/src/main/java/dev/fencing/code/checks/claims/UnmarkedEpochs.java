@@ -69,7 +69,10 @@ final class UnmarkedEpochs {
             if (position >= 0) {
                 parameter(value.member(), position);
             } else if (end instanceof Expression.Value || end instanceof Expression.Text) {
-                hasOtherValue |= !Trees.isLiteral(end, "null");
+                // A null only says that there is no claim yet.
+                if (!Trees.isLiteral(end, "null")) {
+                    hasOtherValue = true;
+                }
             } else if (end instanceof Expression.Call call
                     && call.arguments().isEmpty()
                     && holdsEpoch(body.type(body.receiver(call)).name())) {
@@ -97,7 +100,9 @@ final class UnmarkedEpochs {
         String owner = field.in().type().qualifiedName();
         EpochTypes types = EpochTypes.of(module);
         // A bean's field, such as the name of its host, outlives every claim.
-        hasOtherValue |= Components.of(graph).contains(owner);
+        if (Components.of(graph).contains(owner)) {
+            hasOtherValue = true;
+        }
         // A row's class needs no mark.
         boolean isCarrier = module.type(owner).isPresent()
                 && holdsEpoch(module.typeOf(field))

@@ -17,13 +17,9 @@ import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Lambdas;
-import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.proof.claim.RowKeys;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +40,7 @@ final class WonClaims {
     private final MethodSummaries summaries;
     private final LockedValues values;
     private final KeyNames names;
+    private final ReadBackRows queries;
     private final List<ClaimSteps.Claim> claims;
     private final List<ClaimSteps.Read> reads;
     private final Set<Span> computed;
@@ -59,6 +56,7 @@ final class WonClaims {
         this.names = new KeyNames(body);
         this.claims = steps.of(body).claims();
         this.reads = claims.isEmpty() ? List.of() : steps.of(body).reads();
+        this.queries = new ReadBackRows(body, steps, claims, names);
         this.computed = new ClaimedEpochs(body, values, claims, reads).computed();
         this.active = new HashSet<>(callers);
         active.add(body.types().member());
@@ -106,16 +104,17 @@ final class WonClaims {
     private boolean isOtherCandidate(Expression code, ClaimPath path) {
         return path.hasWon()
                 && path.value().is(Candidate.ONE)
-                && last(path)
-                        .flatMap(claim -> claim.keys().names())
-                        .anyMatch(key -> KeyNames.areOtherElements(key, names.of(code)));
+                && path.lastOf(claims)
+                        .flatMap(claim -> KeyName.allIn(claim.keys()))
+                        .anyMatch(key -> key.isOfOtherElementThan(names.of(code)));
     }
 
     /** Returns what a variable or collection keeps of a value: it remembers the key of a claim that has been won. */
     ClaimValue kept(Expression value, ClaimPath path) {
         boolean isKey = path.hasWon()
                 && path.value().is(Plain.UNKNOWN)
-                && last(path).anyMatch(claim -> claim.keys().names().anyMatch(names.of(value)::equals));
+                && path.lastOf(claims)
+                        .anyMatch(claim -> KeyName.allIn(claim.keys()).anyMatch(names.of(value)::equals));
         return isKey ? Plain.WON : path.settled();
     }
 
@@ -164,7 +163,7 @@ final class WonClaims {
         if (here.isEmpty()) {
             reads.stream()
                     .filter(read -> read.call().span().equals(call.span()))
-                    .forEach(read -> paths.add(path.giving(read(read, path))));
+                    .forEach(read -> paths.add(path.giving(queries.valueOf(read, path))));
         }
         return here.isEmpty() && paths.isEmpty()
                 ? Optional.empty()
@@ -186,12 +185,7 @@ final class WonClaims {
 
     /** Follows a count into a method of the application, which may test it or throw. */
     Optional<List<ClaimPath>> helper(Expression.Call call, ClaimPath path) {
-        boolean takesCount = call.arguments().stream()
-                .anyMatch(each -> claimIn(each.span()).isPresent()
-                        || Trees.find(each, Expression.Name.class)
-                                .map(name -> path.get(name.name()))
-                                .anyMatch(value ->
-                                        value.is(Plain.FALSE) || (value instanceof Range count && count.isShort())));
+        boolean takesCount = call.arguments().stream().anyMatch(each -> mayShowLostClaim(each, path));
         if (!takesCount && path.claim().isPresent() && !path.hasWon() && alwaysThrows(call)) {
             return Optional.of(List.of());
         } else if (!takesCount || call.arguments().stream().anyMatch(Lambdas::isClosure)) {
@@ -202,6 +196,16 @@ final class WonClaims {
                 .filter(callee -> MethodSummaries.parameterNames(callee.body).size()
                         == call.arguments().size())
                 .map(callee -> pass(call, 0, path, callee, ClaimPath.START));
+    }
+
+    /** Whether an argument runs a claim, or uses a variable that is false or the count of an incomplete claim. */
+    private boolean mayShowLostClaim(Expression argument, ClaimPath path) {
+        if (claimIn(argument.span()).isPresent()) {
+            return true;
+        }
+        return Trees.find(argument, Expression.Name.class)
+                .map(name -> path.get(name.name()))
+                .anyMatch(value -> value.is(Plain.FALSE) || (value instanceof Range count && count.isShort()));
     }
 
     private boolean alwaysThrows(Expression.Call call) {
@@ -229,11 +233,36 @@ final class WonClaims {
     }
 
     private List<ClaimPath> claim(ClaimSteps.Claim claim, ClaimPath path) {
-        Expression.Call call = claim.call();
         boolean isCertain = claim.grant().certain() || findsLockedRows(claim);
         List<WonClaims> callees = claim.uses().isEmpty() && !findsLockedRows(claim)
-                ? callees(call).toList()
+                ? callees(claim.call()).toList()
                 : List.of();
+        List<ClaimPath> paths = callees.isEmpty()
+                ? afterStatement(claim, isCertain, path)
+                : afterCallees(claim.call().span(), callees, path);
+        return ClaimPath.map(paths, each -> each.hasWon() ? each.proving(variablesClaimedBy(claim), Plain.WON) : each);
+    }
+
+    /** Splits a path by how many of its rows the statement has changed. */
+    private List<ClaimPath> afterStatement(ClaimSteps.Claim claim, boolean isCertain, ClaimPath path) {
+        List<ClaimPath> paths = new ArrayList<>();
+        for (Outcome outcome : Outcome.values()) {
+            boolean isPossible = switch (outcome) {
+                case NONE -> !isCertain;
+                case SOME -> !isCertain && claim.keys().isList();
+                case ALL -> true;
+            };
+            if (isPossible) {
+                new ClaimResults(body, claim)
+                        .of(outcome)
+                        .ifPresent(value -> paths.add(
+                                path.after(claim.call().span(), outcome).giving(value)));
+            }
+        }
+        return paths;
+    }
+
+    private static List<ClaimPath> afterCallees(Span call, List<WonClaims> callees, ClaimPath path) {
         List<ClaimPath> paths = new ArrayList<>();
         for (WonClaims callee : callees) {
             for (ClaimPath result : callee.results(ClaimPath.START)) {
@@ -241,122 +270,32 @@ final class WonClaims {
                 boolean isChecked =
                         result.value().isUnproved() && callee.body.place().claims();
                 ClaimValue value = result.value() instanceof ClaimValue.OtherRows
-                        ? new ClaimValue.OtherRows(call.span())
+                        ? new ClaimValue.OtherRows(call)
                         : result.value();
-                paths.add(path.after(call.span(), result.outcome()).giving(isChecked ? Plain.UNKNOWN : value));
+                paths.add(path.after(call, result.outcome()).giving(isChecked ? Plain.UNKNOWN : value));
             }
         }
-        if (callees.isEmpty()) {
-            for (Outcome outcome : Outcome.values()) {
-                if (outcome == Outcome.ALL
-                        || (!isCertain
-                                && (outcome == Outcome.NONE || claim.keys().isList()))) {
-                    new ClaimResults(body, claim)
-                            .of(outcome)
-                            .ifPresent(value ->
-                                    paths.add(path.after(call.span(), outcome).giving(value)));
-                }
-            }
-        }
-        boolean takesAll = claim.keys().isList() || call.name().matches("batch.*|.*Batch");
-        return ClaimPath.map(
-                paths,
-                each -> each.hasWon()
-                        ? each.proving(
-                                Stream.concat(claim.keys().names().filter(any -> takesAll), names.collectionsIn(call))
-                                        .flatMap(names::variablesBehind),
-                                Plain.WON)
-                        : each);
+        return paths;
+    }
+
+    /**
+     * Returns the variables whose jobs count as won with a claim. It is assumed to take all of a collection that it is
+     * passed.
+     */
+    private Stream<String> variablesClaimedBy(ClaimSteps.Claim claim) {
+        boolean takesAll = claim.keys().isList() || claim.isNamedAsBatch();
+        Stream<KeyName> keys = takesAll ? KeyName.allIn(claim.keys()) : Stream.empty();
+        return Stream.concat(keys, names.collectionsIn(claim.call())).flatMap(names::variablesBehind);
     }
 
     /** A claim changes every row that its transaction has locked, if it only repeats conditions of that query. */
     private boolean findsLockedRows(ClaimSteps.Claim claim) {
         return !claim.keys().values().isEmpty()
                 && steps.of(body).locks().stream()
-                        .anyMatch(lock -> claim.keys().names().allMatch(name -> name.startsWith(names.of(lock.call())))
-                                && claim.keys().onlyRepeats(lock.keys())
-                                && values.holdsLocks(lock.call(), claim.call()));
-    }
-
-    private ClaimValue read(ClaimSteps.Read read, ClaimPath path) {
-        Span at = read.call().span();
-        RowKeys keys = read.keys();
-        boolean returnsMany = KeyNames.isCollection(
-                body.qualified(body.types().member().method().result()));
-        if (claims.stream().allMatch(claim -> at.end() < claim.call().span().end())) {
-            return returnsMany && !read.isSingle() ? Candidate.MANY : Candidate.ONE;
-        } else if ((read.givenEpoch()
-                        && (keys.table().hasTicket() || keys.values().isEmpty()))
-                || claims.stream().anyMatch(claim -> !Collections.disjoint(claim.tickets(), read.tickets()))
-                || selectsWonKeys(read, path)) {
-            return Plain.UNKNOWN;
-        } else if (path.outcome() == Outcome.NONE
-                || last(path).anyMatch(claim -> at.end() < claim.call().span().end())) {
-            return Candidate.ONE;
-        }
-        boolean isOnlyRow = !returnsMany
-                && keys.table().declaredKey().isEmpty()
-                && keys.values().isEmpty()
-                && keys.conditions().isEmpty();
-        boolean skipsKeys = body.types()
-                .syntax()
-                .nodes(Statement.Loop.class)
-                .anyMatch(loop -> (keys.isList() || !loop.span().contains(at))
-                        && ClaimFlow.hasUnvisitedElements(path, loop)
-                        && loop.over()
-                                .map(names::of)
-                                .filter(over -> keys.names().anyMatch(name -> name.startsWith(over)))
-                                .isPresent());
-        boolean isOwn = read.query().kind() == EpochQuery.Kind.SESSION
-                ? last(path).allMatch(claim -> isLeftInSession(claim, read))
-                : isOnlyRow || last(path).anyMatch(claim -> keys.isWithin(claim.keys()));
-        return path.hasWon() && isOwn && !skipsKeys ? Plain.WON : new ClaimValue.OtherRows(at);
-    }
-
-    /** The session remembers one value. The next claim of a loop or batch replaces it, and so does a generated key. */
-    private boolean isLeftInSession(ClaimSteps.Claim claim, ClaimSteps.Read read) {
-        Span from = claim.call().span();
-        Span to = read.call().span();
-        boolean isOfLast = claim.call().name().matches("batch.*|.*Batch")
-                || (KeyNames.isCollection(
-                                body.qualified(body.types().member().method().result()))
-                        && Stream.concat(
-                                        body.types()
-                                                .syntax()
-                                                .nodes(Statement.Loop.class)
-                                                .map(Statement::span),
-                                        body.types()
-                                                .syntax()
-                                                .enclosingClosures(claim.call())
-                                                .map(Expression::span))
-                                .anyMatch(each -> each.contains(from) && !each.contains(to)));
-        return !isOfLast
-                && claim.inSession().containsAll(read.query().labels())
-                && body.calls().keySet().stream()
-                        .filter(call -> from.end() < call.span().end()
-                                && call.span().end() < to.end()
-                                && claimIn(call.span()).isEmpty())
-                        .noneMatch(call -> read.query().labels().contains("last_insert_id")
-                                && steps.sessionWrites().areAt(body, call));
-    }
-
-    private boolean selectsWonKeys(ClaimSteps.Read read, ClaimPath path) {
-        return (body.types().syntax().isReference(read.call())
-                        && path.value().is(Plain.WON)
-                        && read.keys().selectsOneRow())
-                || body.types()
-                        .syntax()
-                        .nodes(Expression.Name.class)
-                        .filter(name -> name.span().start()
-                                        >= claims.get(0).call().span().end()
-                                && name.span().end() <= read.call().span().end())
-                        .filter(name -> path.get(name.name()).is(Plain.WON)
-                                || path.get(name.name()).is(Plain.EMPTY))
-                        .anyMatch(name -> read.keys().names().anyMatch(key -> KeyNames.covers(key, names.of(name))));
-    }
-
-    private Stream<ClaimSteps.Claim> last(ClaimPath path) {
-        return path.claim().stream().flatMap(this::claimsAt);
+                        .anyMatch(lock ->
+                                KeyName.allIn(claim.keys()).allMatch(name -> name.isRootedAt(names.of(lock.call())))
+                                        && claim.keys().onlyRepeats(lock.keys())
+                                        && values.holdsLocks(lock.call(), claim.call()));
     }
 
     private Stream<ClaimSteps.Claim> claimsAt(Span call) {

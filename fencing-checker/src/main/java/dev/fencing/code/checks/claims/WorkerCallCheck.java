@@ -170,33 +170,36 @@ public final class WorkerCallCheck {
                                     graph.module().methods().callee(each).claims()));
         }
         Set<Member> workers = claiming;
-        return workers.contains(link.caller())
-                && !JobCode.isNonJobWriter(link.caller())
-                && Links.of(graph).from(link.caller()).stream()
-                        .anyMatch(work -> workers.contains(work.callee())
-                                && work.call().span().end() < link.call().span().end()
-                                && !areAlternatives(
-                                        graph.body(link.caller()).syntax(),
-                                        work.call().span(),
-                                        link.call().span()));
+        if (!workers.contains(link.caller()) || JobCode.isNonJobWriter(link.caller())) {
+            return false;
+        }
+        Span call = link.call().span();
+        return Links.of(graph).from(link.caller()).stream()
+                .filter(work -> workers.contains(work.callee()))
+                .map(work -> work.call().span())
+                .filter(work -> work.end() < call.end())
+                .anyMatch(work -> !areAlternatives(graph.body(link.caller()).syntax(), work, call));
     }
 
     /** A dispatcher of commands runs a job in one branch, and cancels one in another. */
     private static boolean areAlternatives(BodySyntax syntax, Span first, Span second) {
-        return syntax.nodes(Statement.If.class)
-                        .anyMatch(each -> each.then().span().contains(first)
-                                && each.otherwise()
-                                        .filter(other -> other.span().contains(second))
-                                        .isPresent())
-                || Stream.concat(
-                                syntax.nodes(Statement.Choose.class).map(Statement.Choose::cases),
-                                syntax.nodes(Expression.Switch.class).map(Expression.Switch::cases))
-                        .anyMatch(cases -> cases.stream()
-                                        .filter(each -> each.body().stream()
-                                                .anyMatch(code -> code.span().contains(first)
-                                                        || code.span().contains(second)))
-                                        .count()
-                                > 1);
+        boolean areThenAndElse = syntax.nodes(Statement.If.class)
+                .anyMatch(each -> each.then().span().contains(first)
+                        && each.otherwise()
+                                .filter(other -> other.span().contains(second))
+                                .isPresent());
+        if (areThenAndElse) {
+            return true;
+        }
+        Predicate<Statement> hasEither =
+                code -> code.span().contains(first) || code.span().contains(second);
+        return Stream.concat(
+                        syntax.nodes(Statement.Choose.class).map(Statement.Choose::cases),
+                        syntax.nodes(Expression.Switch.class).map(Expression.Switch::cases))
+                .anyMatch(cases -> cases.stream()
+                                .filter(each -> each.body().stream().anyMatch(hasEither))
+                                .count()
+                        > 1);
     }
 
     private boolean has(Member member, ClaimSteps.Search<Boolean> search) {

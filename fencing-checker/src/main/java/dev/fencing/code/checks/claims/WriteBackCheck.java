@@ -96,15 +96,20 @@ final class WriteBackCheck {
         }
         String type = orm.savedType(body, call);
         boolean isGeneric = orm.entities().of(type).isEmpty();
-        return parents.stream()
-                        .filter(parent -> isGeneric
-                                ? new GeneratedWrites(orm).isCalledWith(body.member(), parent)
-                                : orm.graph().mayBe(type, parent.className()))
-                        .anyMatch(parent -> !persists(body, call, parent))
-                && (isGeneric
-                        ? orm.graph().callers(body.member()).stream()
-                                .anyMatch(site -> copies.mayReach(new Mention(site.caller(), site.call())))
-                        : copies.mayReach(new Mention(body.member(), call)));
+        boolean mergesParent = parents.stream()
+                .filter(parent -> isGeneric
+                        ? new GeneratedWrites(orm).isCalledWith(body.member(), parent)
+                        : orm.graph().mayBe(type, parent.className()))
+                .anyMatch(parent -> !persists(body, call, parent));
+        if (!mergesParent) {
+            return false;
+        }
+        if (isGeneric) {
+            // Only the callers of a generic save show where its object comes from.
+            return orm.graph().callers(body.member()).stream()
+                    .anyMatch(site -> copies.mayReach(new Mention(site.caller(), site.call())));
+        }
+        return copies.mayReach(new Mention(body.member(), call));
     }
 
     /** Spring Data persists a new parent, and that never copies the state of a detached job. */
@@ -131,16 +136,20 @@ final class WriteBackCheck {
                 orm.isManaged(body, call) && body.targetsWithBody(call).isEmpty() && !SavingCalls.saves(body, call);
         // A claim reads back the row that its update has locked.
         boolean readsBack = module.methods().callee(body.member()).claims() && ManagedEntities.findsById(call.name());
-        return (isLazyLoad || isQuery)
-                && !readsBack
-                && body.syntax()
-                        .withUses(body.syntax().lastOfChain(call))
-                        .map(use -> body.syntax()
-                                .calledOn(use)
-                                .<Expression>map(body.syntax()::lastOfChain)
-                                .orElse(use))
-                        .flatMap(last -> Trees.chain(last).stream())
-                        .noneMatch(step -> new RowLocks(module).areTakenBy(body, step));
+        return (isLazyLoad || isQuery) && !readsBack && !takesLock(body, call);
+    }
+
+    /** The lock may be set anywhere in the query's chain of calls, or on a variable that holds the query. */
+    private boolean takesLock(TypedBody body, Expression.Call call) {
+        RowLocks locks = new RowLocks(orm.graph().module());
+        return body.syntax()
+                .withUses(body.syntax().lastOfChain(call))
+                .map(use -> body.syntax()
+                        .calledOn(use)
+                        .<Expression>map(body.syntax()::lastOfChain)
+                        .orElse(use))
+                .flatMap(last -> Trees.chain(last).stream())
+                .anyMatch(step -> locks.areTakenBy(body, step));
     }
 
     private static boolean isEager(Attribute association) {
