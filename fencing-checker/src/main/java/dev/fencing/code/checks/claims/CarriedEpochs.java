@@ -31,7 +31,20 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports a foreign object that carriers take to where its epoch is presented. The finding is where it enters them. */
+/**
+ * Reports a foreign object that carriers take to where its epoch is presented. The finding is where it enters them.
+ *
+ * <pre>{@code
+ * Job job = jobs.findById(id);   // not the result of a claim
+ * queue.add(job);
+ * ...
+ * jobs.complete(queue.take());   // compares the epoch of that job
+ * }</pre>
+ *
+ * <p>A <em>carrier</em> is a queue, event, task or field, and an object is <em>foreign</em> if no claim has returned
+ * it. A carrier does not change where an epoch came from, so the rule of {@link PresentedEpochs} applies at its other
+ * end. A search that runs out of steps yields an unknown epoch, and never the claim's.
+ */
 public final class CarriedEpochs implements Fences {
 
     private record Assumption(TypedBody body, Span foreign) {}

@@ -51,6 +51,15 @@ import java.util.function.Supplier;
  * Reports the writes that a library generates for a claim table. They select the row by its id, so they also hit a row
  * that another worker holds. Inserting a new entity enqueues a job, and is accepted. A write of a locked row is judged
  * as {@linkplain JobChanges the statement that it amounts to}.
+ *
+ * <pre>{@code
+ * Job job = jobs.findById(id).orElseThrow();
+ * job.setStatus(DONE);   // reported: Hibernate updates the row by its id alone
+ * }</pre>
+ *
+ * <p>While a transaction holds the row's lock, no other claim can change what the code has tested. Those tests then act
+ * as the condition of an update. So a change is accepted only if {@link HeldRows} finds such statements without a gap,
+ * and {@link RowStatementCheck} accepts each of them. A change for which it has no answer is reported.
  */
 public final class ClaimEntityCheck {
 

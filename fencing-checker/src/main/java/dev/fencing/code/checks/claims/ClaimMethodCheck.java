@@ -33,6 +33,16 @@ import java.util.function.Predicate;
 /**
  * Checks a {@code @ClaimStatement} method, whose result is trusted as an epoch: it must claim, and return its own
  * epoch.
+ *
+ * <pre>{@code
+ * long claim(long id) {          // annotated, and reported
+ *     return jobs.epochOf(id);   // a stale worker gets its successor's epoch
+ * }
+ * }</pre>
+ *
+ * <p>This class only rejects a method that cannot claim, so unknown SQL counts as a possible claim. The rules for SQL
+ * judge the statement, and {@link ClaimResultCheck} judges the result. An {@code externalArbiter} is the user's word,
+ * and is listed as an allowance.
  */
 public final class ClaimMethodCheck {
 

@@ -32,6 +32,18 @@ import java.util.stream.Stream;
 /**
  * Checks that a claim method returns the epoch that its own statement stored. It must test the update count, read the
  * epoch back only while it still holds the row's lock, and compute it only from an epoch that it compared or locked.
+ *
+ * <pre>{@code
+ * if (jobs.claim(id) == 0) return null;   // the loser gets no epoch
+ * return jobs.epochOf(id);                // in the claim's transaction
+ * }</pre>
+ *
+ * <p>The count shows that this worker has changed the row. The update locks that row until the commit, so no successor
+ * can replace the epoch before the query. A query by the claim's new ticket needs neither, because only the rows that
+ * it still holds have that ticket.
+ *
+ * <p>The order of a claim and a query is taken from their positions in the source. {@link WonClaims} then follows each
+ * path.
  */
 final class ClaimResultCheck {
 

@@ -24,6 +24,18 @@ import java.util.stream.Stream;
 
 /**
  * Checks the epochs that a claim method computes: its results, and the arguments of {@code @FencingEpoch} parameters.
+ *
+ * <pre>{@code
+ * long seen = jobs.epochOf(id);
+ * // UPDATE jobs SET epoch = epoch + 1 WHERE id = ? AND epoch = ?
+ * if (jobs.claim(id, seen) == 1) return seen + 1;
+ * }</pre>
+ *
+ * <p>If the claim compares the old epoch, or its transaction has locked it, the row still has that value when it is
+ * raised. The same sum in Java is then the stored epoch. Otherwise another claim may have come in between.
+ *
+ * <p>Any other sum, the old epoch and a positive constant are reported. A value of unknown origin is neither proved nor
+ * reported here.
  */
 record ClaimedEpochs(
         MethodState body, LockedValues values, List<ClaimSteps.Claim> claims, List<ClaimSteps.Read> reads) {

@@ -29,6 +29,14 @@ import java.util.stream.Stream;
 /**
  * Reports two results that are no acknowledgement's, and that need a test only because work follows: that of a method
  * which locks its job, and the count of a reaper that ends a claim which it has seen.
+ *
+ * <pre>{@code
+ * jobs.release(job.id(), job.epoch());   // reported: the holder may have finished first
+ * mail.sendTimeoutNotice(job);
+ * }</pre>
+ *
+ * <p>Such a call does not throw if it misses the job, so only its result can stop the work. If nothing depends on the
+ * call, a miss has changed nothing and needs no test. {@link LastAcknowledgements} looks for that work.
  */
 record DroppedAnswers(
         MethodState body,

@@ -26,6 +26,16 @@ import java.util.stream.Stream;
 /**
  * Reports a write of an earlier value under a claim that is fetched from a bean's map or holder. That claim may be this
  * process's newer one. Renewing it, or beginning its work, is harmless.
+ *
+ * <pre>{@code
+ * Report report = compute(id);     // meanwhile, this process claims the job again
+ * Claim claim = running.get(id);   // reported
+ * reports.save(claim, report);
+ * }</pre>
+ *
+ * <p>The newer claim passes every check, although the value was computed under the older one. A value that is computed
+ * after the fetch belongs to the fetched claim. This check looks for a known mistake by the order of the source, so its
+ * silence is no proof.
  */
 public final class FetchedClaimCheck {
 

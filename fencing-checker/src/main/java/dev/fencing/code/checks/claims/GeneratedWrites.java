@@ -26,6 +26,14 @@ import java.util.stream.Stream;
 /**
  * Finds the calls for which a library generates SQL that may change an existing row of a claim table.
  *
+ * <pre>{@code
+ * jobs.save(new Job(payload));   // with a generated key, this only enqueues
+ * jobs.save(job);                // this may overwrite a row that a worker holds
+ * }</pre>
+ *
+ * <p>An insert cannot change an existing row. A method that inserts or updates counts as an insert only if its library
+ * always inserts, or {@link NewRows} shows that the object is new.
+ *
  * @param orm an analysis to which the claim tables are declared as fenced ones
  */
 record GeneratedWrites(OrmAnalysis orm) {

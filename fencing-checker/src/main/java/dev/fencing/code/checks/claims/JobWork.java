@@ -24,7 +24,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Tells a job's work from logging, metrics and plain computation. An unknown call counts as work. */
+/**
+ * Tells a job's work from logging, metrics and plain computation. An unknown call counts as work.
+ *
+ * <pre>{@code
+ * log.info("Completed {}", job.id());   // no work
+ * mail.send(job.receipt());             // work
+ * this.lastDone = job.id();             // work, because other code may act on it
+ * }</pre>
+ *
+ * <p>{@link LastAcknowledgements} accepts code because it finds no work, so work is the safe answer. A method of the
+ * application is judged by all its possible bodies. A library's method is harmless only if it is a logger or getter,
+ * prepares the statement, or is listed in {@link IdleCalls}.
+ */
 final class JobWork {
 
     private final CallGraph graph;

@@ -38,6 +38,17 @@ import java.util.stream.Stream;
 /**
  * Finds the results on which nothing depends. A statement that ends a claim needs no test if nothing else commits with
  * it, and if in every caller only logging, a throw or another job follows.
+ *
+ * <pre>{@code
+ * for (Job job : jobs.claim()) {
+ *     jobs.complete(job.id(), job.epoch());   // the count may be dropped
+ *     log.info("Completed {}", job.id());
+ * }
+ * }</pre>
+ *
+ * <p>A stale worker's statement changes no row. A test could only roll back what commits with it, or skip what follows,
+ * and here there is neither. The next job has its own claim. {@link FollowingCode} lists what follows, and
+ * {@link JobWork} judges it. The test stays required if a caller's body is missing, or the search runs out of steps.
  */
 public final class LastAcknowledgements {
 

@@ -23,6 +23,15 @@ import java.util.stream.Stream;
 
 /**
  * Makes the queries to which JPA adds a lock steps of their claim table's protocol. Their text does not show the lock.
+ *
+ * <pre>{@code
+ * // with @Lock(PESSIMISTIC_WRITE)
+ * Optional<Job> findByIdAndEpoch(long id, long epoch);
+ * }</pre>
+ *
+ * <p>This claim check still passes after a cancel that changes only the status. To find that, the query goes to the SQL
+ * engine with {@code FOR UPDATE} appended. Only findings about the order of statements are kept, and no write is
+ * accepted here.
  */
 public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {
 

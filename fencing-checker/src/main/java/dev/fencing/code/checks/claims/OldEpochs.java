@@ -30,6 +30,15 @@ import java.util.stream.IntStream;
 /**
  * Reports a claim method whose result takes its epoch from an {@linkplain OldRows old row}. No check passes with that
  * epoch, so the job would run again after each lease.
+ *
+ * <pre>{@code
+ * Job job = jobs.findFree();
+ * if (jobs.claim(job.getId()) == 0) return null;   // raises the epoch only in the database
+ * return job;                                      // still has the old epoch
+ * }</pre>
+ *
+ * <p>This mistake stops a healthy worker. The check needs evidence of it, and so reports nothing if it loses the value,
+ * or if the code may refresh the object.
  */
 final class OldEpochs {
 

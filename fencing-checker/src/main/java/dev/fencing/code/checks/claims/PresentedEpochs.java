@@ -42,6 +42,20 @@ import java.util.stream.Stream;
 /**
  * Finds out whether a method <em>presents</em> the epoch of an argument: whether it binds it to a fence, or passes it
  * to a method that does. It evaluates the method with a foreign object in that place.
+ *
+ * <pre>{@code
+ * void finish(Job job) { jobs.complete(job.id(), job.epoch()); }
+ *
+ * finish(jobs.claim());        // accepted
+ * finish(jobs.findById(id));   // reported: a foreign object, which no claim has returned
+ * }</pre>
+ *
+ * <p>A row that is read again has the epoch of its current holder, so a stale worker would pass with it. Loading such
+ * an object is harmless until its epoch reaches a fence. One possible body that presents it is enough, and so is a
+ * search that runs out of steps.
+ *
+ * <p>A reaper may pass an epoch that it has read, because it only ends that claim. A callee without a body or SQL
+ * counts only if its annotation or bytecode shows a fenced write.
  */
 public final class PresentedEpochs {
 

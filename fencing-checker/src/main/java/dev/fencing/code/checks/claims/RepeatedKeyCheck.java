@@ -52,6 +52,15 @@ import java.util.stream.Stream;
 /**
  * Reports the code by which two jobs get the same key. Both count their epochs from the start, so a stale worker of the
  * one passes its claim check on the other.
+ *
+ * <pre>{@code
+ * jobs.delete(order.id());   // a worker may still hold epoch 1
+ * jobs.insert(order.id());   // reported: the next claim gets epoch 1 again
+ * }</pre>
+ *
+ * <p>The proof of a claim check assumes that each epoch of a key is issued once. This check looks for evidence against
+ * that assumption, and does not prove it. Tables with a ticket are skipped, because a random value does not start
+ * again.
  */
 public final class RepeatedKeyCheck {
 

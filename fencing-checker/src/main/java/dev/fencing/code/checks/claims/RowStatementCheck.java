@@ -35,6 +35,15 @@ import java.util.Optional;
 /**
  * Gives the statements that locked rows and derived deletes stand for to the rules for SQL, and so to their table's
  * protocol.
+ *
+ * <pre>{@code
+ * Job job = jobs.lock(id);               // UPDATE jobs SET status = 'DONE'
+ * if (job.getEpoch() != epoch) return;   // WHERE id = :id AND epoch = :epoch
+ * job.setStatus(DONE);
+ * }</pre>
+ *
+ * <p>The lock keeps the row unchanged from the test to the commit, so other transactions cannot tell the code from the
+ * statement. Each path gives one statement, and an error in any of them rejects the change.
  */
 public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueries queries) {
     /**

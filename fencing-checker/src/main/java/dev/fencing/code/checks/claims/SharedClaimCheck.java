@@ -19,7 +19,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reports a write under a claim that is taken from a field in which the next claim replaces it. */
+/**
+ * Reports a write under a claim that is taken from a field in which the next claim replaces it.
+ *
+ * <pre>{@code
+ * void poll() { current = jobs.claim(); }
+ * void finish(Report report) { reports.save(current, report); }   // reported
+ * }</pre>
+ *
+ * <p>If this process claims the job again, its stale thread reads the new claim from the field and passes the check. An
+ * argument, or a final field of an object for each job, cannot change in that way. This check looks for a known
+ * mistake, so its silence is no proof.
+ */
 public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
 
     /** Returns whether it has reported one. */

@@ -30,7 +30,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks that each claim of a table with a ticket stores a new random value. */
+/**
+ * Checks that each claim of a table with a ticket stores a new random value.
+ *
+ * <pre>{@code
+ * jobs.claim(id, UUID.randomUUID());   // accepted
+ * jobs.claim(id, this.workerId);       // reported: the next claim stores the same value
+ * }</pre>
+ *
+ * <p>A claim check only compares tickets for equality. It stops a stale worker as long as no later claim stores that
+ * worker's ticket. {@link FreshValues} must show that the value is made for this claim, in every caller if it is a
+ * parameter. A value that cannot be traced is reported.
+ */
 record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, FileFindings findings) {
 
     void check() {

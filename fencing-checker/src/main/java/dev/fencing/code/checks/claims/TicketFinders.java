@@ -30,6 +30,15 @@ import java.util.stream.IntStream;
 /**
  * Finds the methods of repositories and mappers that select rows by their ticket.
  *
+ * <pre>{@code
+ * jobs.claim(ticket);
+ * List<Job> mine = jobs.findByTicket(ticket);
+ * }</pre>
+ *
+ * <p>Every row of the result has the ticket that was passed, so reading it cannot give a stale worker its successor's.
+ * That needs an equality which every row satisfies. So a name with {@code Or} does not count, and all variants of the
+ * SQL must compare the same parameter.
+ *
  * @param entities the declarations in the names that entity queries use
  */
 public record TicketFinders(DeclaredSql declared, Declarations entities) {

@@ -27,11 +27,30 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Proves that a claim method returns epochs only of rows that it has changed. Each claim splits a path into those on
- * which it changed all, some and none of its rows. An epoch that is read or computed is a candidate, and may be
- * returned only where the claim of its row has been won.
+ * Checks that a claim method returns epochs only of rows that it has changed.
  *
- * <p>{@code ResultAnalysis} cannot answer this, because it takes a test that it does not understand for a correct one.
+ * <pre>{@code
+ * for (Job job : jobs.findFree()) {
+ *     if (jobs.claim(job.id(), job.epoch()) == 1) {
+ *         won.add(new Claim(job.id(), job.epoch() + 1));   // reported without the test
+ *     }
+ * }
+ * return won;
+ * }</pre>
+ *
+ * <ol>
+ *   <li>Each claim splits a path into those on which it changed all, some and none of its rows.
+ *   <li>An epoch that is read or computed is a <em>candidate</em>, and so is what unknown code makes of it.
+ *   <li>A candidate is won only on a path on which the claim has changed all its rows. {@link ReadBackRows} judges the
+ *       queries.
+ *   <li>No path may return a candidate that is not won.
+ * </ol>
+ *
+ * <p>A test that is not understood goes both ways, so it cannot hide the loser's path. {@code ResultAnalysis} cannot
+ * answer this question, because it takes such a test for a correct one.
+ *
+ * <p>Which rows belong to a claim is partly assumed. Keys are matched by their {@link KeyName}, a batch is recognised
+ * by its method's name, and a size that is compared with the count is taken for the number of keys.
  */
 final class WonClaims {
 

@@ -43,6 +43,15 @@ import org.jspecify.annotations.Nullable;
  * Reports a worker that calls a {@code @NonJobWriter} of a claim table. Such a writer compares no epoch, so a stale
  * worker could change its successor's row through it. So could a watchdog, which ends the jobs that it has seen
  * earlier.
+ *
+ * <pre>{@code
+ * Job job = jobs.claim();
+ * if (!process(job)) admin.cancel(job.id());   // reported: cancel is a @NonJobWriter
+ * }</pre>
+ *
+ * <p>An operator means to end whichever claim the job has, while a worker may end only its own. The search goes up from
+ * each writer that may change a held row, and reports the nearest call by a worker. A writer whose SQL cannot be
+ * examined within the budget counts as one that changes such a row.
  */
 public final class WorkerCallCheck {
 

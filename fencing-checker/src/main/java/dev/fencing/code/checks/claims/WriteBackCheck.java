@@ -26,6 +26,15 @@ import java.util.Optional;
 /**
  * Reports the calls after which Hibernate writes all columns of a job that the code has not changed. After a takeover,
  * that restores the old epoch, and the stale worker passes its claim check.
+ *
+ * <pre>{@code
+ * invoice.setJob(job);            // a detached job, with cascade = MERGE
+ * entityManager.merge(invoice);   // reported: this also writes the job
+ * }</pre>
+ *
+ * <p>The other case is an unlocked load of an entity that Hibernate always finds dirty. Neither is reported if the
+ * epoch is the entity's {@code @Version}, because the update of an old copy then finds no row. {@code @DynamicUpdate}
+ * helps only with the load, because a merge makes the old epoch a changed column.
  */
 final class WriteBackCheck {
 
