@@ -21,7 +21,7 @@ import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
 import dev.fencing.code.commit.CheckedWrites;
 import dev.fencing.code.commit.OtherModules;
-import dev.fencing.code.commit.TransactionModel;
+import dev.fencing.code.commit.TransactionProofs;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.models.mapping.Entities;
@@ -135,7 +135,7 @@ public final class JavaChecker {
 
         MethodAnalyses analyses = MethodAnalyses.of(declaredSql, declarations, queries.declarations(), protocols);
         MethodSummaries summaries = analyses.summaries();
-        TransactionModel transactions = analyses.transactions();
+        TransactionProofs proofs = analyses.proofs();
         Demand demand = new Demand(module, summaries, surroundings.answering(), declarations);
         OrmAnalysis orm = new OrmAnalysis(module, declarations, sql.indirect(), surroundings.otherFiles());
         this.program = new ProgramContext(
@@ -147,14 +147,18 @@ public final class JavaChecker {
                 protocols,
                 queries,
                 summaries,
-                transactions,
+                proofs,
                 demand,
                 orm);
 
         this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), mapperSql, queries);
         this.writes = new ProgramWrites(program, declaredWrites, surroundings.named(), this::files);
         CheckedWrites checkedWrites = new CheckedWrites(
-                transactions, declarations, writes::writesOf, this::reachesWrite, declaredWrites::compiledCandidates);
+                proofs.prover(),
+                declarations,
+                writes::writesOf,
+                this::reachesWrite,
+                declaredWrites::compiledCandidates);
         UnexplainedCalls unexplained = new UnexplainedCalls(orm, mapperSql.keySet());
         boolean followsPaths =
                 orm.isNeeded() || module.files().stream().anyMatch(file -> SourceText.contains(file, "NonJobWriter"));
@@ -165,7 +169,7 @@ public final class JavaChecker {
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         JobStartCheck jobStarts = new JobStartCheck(orm, paths);
         ClaimEntityCheck claimEntities =
-                new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, analyses.heldRows());
+                new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, proofs.heldRows());
         WorkerCallCheck workerCalls =
                 new WorkerCallCheck(declaredSql, declarations, queries, summaries, claimEntities.changes());
         FileChecker fileChecker = new FileChecker(
@@ -175,9 +179,9 @@ public final class JavaChecker {
                 new LockedQueryCheck(declaredSql, queries),
                 new RepeatedKeyCheck(orm, declaredSql, queries, summaries, protocols));
         this.crossFile = new CrossFileChecker(
-                orm.graph(), writes, pathCheck, unreadCode, jobStarts, workerCalls, analyses.faults(), followsPaths);
+                orm.graph(), writes, pathCheck, unreadCode, jobStarts, workerCalls, proofs.faults(), followsPaths);
         this.files = new EvaluatedFiles(program, sql, fileChecker, crossFile::needsEveryFile);
-        this.advice = new EpochAdvice(declaredSql, declarations, summaries, transactions);
+        this.advice = new EpochAdvice(declaredSql, declarations, summaries, proofs.model());
         this.details = new FindingDetails(program, files, pathCheck, jobStarts);
         this.suppressions = suppressions;
     }
@@ -217,7 +221,7 @@ public final class JavaChecker {
     }
 
     OtherModules otherModules() {
-        return new OtherModules(program.transactions(), program.declarations());
+        return new OtherModules(program.proofs().model(), program.declarations());
     }
 
     JobSurvey survey() {

@@ -1,10 +1,7 @@
 package dev.fencing.code;
 
 import dev.fencing.code.checks.file.DeclaredSql;
-import dev.fencing.code.commit.HeldRows;
-import dev.fencing.code.commit.LockProofs;
-import dev.fencing.code.commit.TransactionModel;
-import dev.fencing.code.commit.WorkerFaults;
+import dev.fencing.code.commit.TransactionProofs;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.rule.check.UpdateCountRules;
@@ -16,12 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The analyses of a program's methods that do not depend on its protocols, so that a second pass can reuse them. */
-record MethodAnalyses(
-        MethodSummaries summaries,
-        TransactionModel transactions,
-        HeldRows heldRows,
-        LockProofs locks,
-        WorkerFaults faults) {
+record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
 
     private record LastCheck(Map<List<Object>, MethodAnalyses> analyses) {}
 
@@ -35,7 +27,7 @@ record MethodAnalyses(
         List<Object> check = List.of(protocols, tables);
         last.keySet().retainAll(Set.of(check));
         MethodAnalyses analyses = last.computeIfAbsent(check, key -> create(sql, tables, entities));
-        analyses.locks().applyTo(sql.module());
+        analyses.proofs().locks().applyTo(sql.module());
         return analyses;
     }
 
@@ -44,13 +36,6 @@ record MethodAnalyses(
                 sql.module(),
                 new WriteClassifier(sql.module().sql(), new UpdateCountRules(tables), new UpdateCountRules(entities)),
                 sql::of);
-        TransactionModel transactions = new TransactionModel(tables, entities, summaries, sql);
-        HeldRows heldRows = new HeldRows(transactions);
-        return new MethodAnalyses(
-                summaries,
-                transactions,
-                heldRows,
-                new LockProofs(transactions, heldRows),
-                new WorkerFaults(transactions, tables));
+        return new MethodAnalyses(summaries, TransactionProofs.of(tables, entities, summaries, sql));
     }
 }

@@ -111,7 +111,7 @@ public final class EvaluatedFiles {
         // No SQL shows that these methods present an epoch.
         if (!program.declarations().claims().isEmpty()
                 && program.orm().graph().members(file).stream()
-                        .anyMatch(program.transactions().javaChecks()::areReachedFrom)) {
+                        .anyMatch(program.proofs().javaChecks()::areReachedFrom)) {
             return Optional.of(member -> true);
         }
         boolean isNeeded = needsEveryFile.getAsBoolean() || fileChecker.isNeeded(file);

@@ -74,7 +74,7 @@ public final class FileChecker {
                 program.module(), file, program.declarations(), program.today(), program.answering(), members);
         List<EvaluatedMember> evaluated = evaluator.read();
         if (evaluated.stream().noneMatch(member -> member.budget().isExhausted())) {
-            program.transactions().evaluated(file, bodiesWithinBudget(evaluated));
+            program.proofs().model().evaluated(file, bodiesWithinBudget(evaluated));
         }
         FileContext context = FileContext.of(program, file);
         FileFindings findings = context.findings();
@@ -125,7 +125,7 @@ public final class FileChecker {
         claimEntities.check(file, bodies, () -> statements(bodies), rows, findings);
         if (!program.declarations().claims().isEmpty()) {
             for (Member member : program.orm().graph().members(file)) {
-                rows.checkComparisons(member, program.transactions().javaChecks(), findings);
+                rows.checkComparisons(member, program.proofs().javaChecks(), findings);
             }
         }
         repeatedKeys.check(file, bodies, findings);

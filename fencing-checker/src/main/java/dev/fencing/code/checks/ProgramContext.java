@@ -1,6 +1,6 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.commit.TransactionModel;
+import dev.fencing.code.commit.TransactionProofs;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -32,7 +32,7 @@ public record ProgramContext(
         Protocols protocols,
         EntityQueries queries,
         MethodSummaries summaries,
-        TransactionModel transactions,
+        TransactionProofs proofs,
         Demand demand,
         OrmAnalysis orm) {
 

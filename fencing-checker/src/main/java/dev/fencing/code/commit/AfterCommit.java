@@ -1,8 +1,10 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.library.Propagation;
@@ -28,28 +30,27 @@ import java.util.stream.Stream;
  */
 final class AfterCommit {
 
-    private final TransactionModel model;
+    private final CallGraph graph;
+    private final SpringModel spring;
     private final Map<Member, List<Span>> code = new HashMap<>();
 
-    AfterCommit(TransactionModel model) {
-        this.model = model;
-        FrameworkCalls events = FrameworkCalls.of(model.graph);
+    AfterCommit(CallGraph graph, SpringModel spring) {
+        this.graph = graph;
+        this.spring = spring;
+        FrameworkCalls events = FrameworkCalls.of(graph);
         Worklist<Position> pending = Worklist.of(Stream.concat(
                         events.listeners().stream()
                                 .filter(each -> !events.runsBeforeCommit(each) && joins(each))
                                 .map(AfterCommit::whole),
-                        model.graph.inFilesWith("TransactionSynchronization").flatMap(this::synchronizations))
+                        graph.inFilesWith("TransactionSynchronization").flatMap(this::synchronizations))
                 .toList());
         for (Position each : pending) {
             code.computeIfAbsent(each.member(), key -> new ArrayList<>()).add(each.span());
-            model.links().from(each.member()).stream()
+            Links.of(graph).from(each.member()).stream()
                     .filter(link -> runsIn(each, link.call().span())
-                            && model.graph
-                                    .body(link.caller())
-                                    .targets(link.call())
-                                    .contains(link.callee()))
-                    .filter(link ->
-                            joins(link.callee()) || model.proxies().ofLink(link).mayBypass())
+                            && graph.body(link.caller()).targets(link.call()).contains(link.callee()))
+                    .filter(link -> joins(link.callee())
+                            || spring.proxies().ofLink(link).mayBypass())
                     .map(link -> whole(link.callee()))
                     .forEach(pending::add);
         }
@@ -61,7 +62,7 @@ final class AfterCommit {
 
     /** Returns the callbacks of a member, and the tasks that its callers pass for those to run. */
     private Stream<Position> synchronizations(Member member) {
-        BodySyntax syntax = model.graph.body(member).syntax();
+        BodySyntax syntax = graph.body(member).syntax();
         List<Parameter> parameters = member.method().parameters();
         return Stream.concat(
                         Stream.of(member.method()),
@@ -79,7 +80,7 @@ final class AfterCommit {
                                         .anyMatch(use ->
                                                 syntax.calledOn(use).isPresent() && runsIn(callback, use.span())))
                                 .boxed()
-                                .flatMap(i -> model.graph.arguments(member, i))
+                                .flatMap(i -> graph.arguments(member, i))
                                 .filter(task -> Trees.isFunction(task.at()))
                                 .map(task ->
                                         new Position(task.member(), task.at().span()))));
@@ -87,15 +88,15 @@ final class AfterCommit {
 
     /** A task that the code hands to an executor has a thread, and so a transaction, of its own. */
     private boolean runsIn(Position outer, Span at) {
-        TypedBody body = model.graph.body(outer.member());
+        TypedBody body = graph.body(outer.member());
         return outer.span().contains(at)
                 && body.syntax().calls().stream()
                         .filter(call -> outer.span().contains(call.span())
                                 && call.arguments().stream()
                                         .anyMatch(each -> Lambdas.isClosure(each)
                                                 && each.span().contains(at)))
-                        .allMatch(call -> model.wiring().isTemplateCall(body, call)
-                                ? !model.wiring()
+                        .allMatch(call -> spring.wiring().isTemplateCall(body, call)
+                                ? !spring.wiring()
                                         .propagations(outer.member(), body.receiver(call), true)
                                         .equals(Set.of(Propagation.REQUIRES_NEW))
                                 : !body.targets(call).isEmpty()
@@ -105,7 +106,7 @@ final class AfterCommit {
     }
 
     private boolean joins(Member method) {
-        ProxyAdvice advice = model.advice(method);
+        ProxyAdvice advice = spring.advice(method);
         return !advice.isAsynchronous()
                 && advice.transaction()
                         .filter(rules -> rules.propagation() == Propagation.REQUIRES_NEW

@@ -25,7 +25,7 @@ record Boundaries(Interpreter run) {
     /** Calls a method. If the call may or may not pass its bean's proxy, both ways are followed. */
     List<State.Result> enter(
             Frame frame, Member method, Span at, Passage proxied, Tracked self, State state, Code code) {
-        ProxyAdvice advice = run.model.advice(method);
+        ProxyAdvice advice = run.model.spring().advice(method);
         if (advice.isJdbiTransaction()) {
             return ofLibrary(
                     frame,
@@ -46,8 +46,8 @@ record Boundaries(Interpreter run) {
                     state));
         }
         if (proxied.mayPass() && advice.isAsynchronous()) {
-            results.add(run.detached(
-                            frame, at, state, false, (inner, start) -> advised(inner, method, at, self, start, code))
+            results.add(run.detached
+                    .interpret(frame, at, state, false, (inner, start) -> advised(inner, method, at, self, start, code))
                     .giving(Tracked.UNKNOWN));
         } else if (proxied.mayPass()) {
             results.addAll(intercepted(
@@ -60,16 +60,18 @@ record Boundaries(Interpreter run) {
     }
 
     private List<State.Result> advised(Frame frame, Member method, Span at, Tracked self, State state, Code code) {
-        ProxyAdvice advice = run.model.advice(method);
-        advice.doubt().filter(any -> run.model.has(method, Effect.CHECKS)).ifPresent(run.goal::flaw);
+        ProxyAdvice advice = run.model.spring().advice(method);
+        advice.doubt().filter(any -> run.model.has(method, Effect.CHECKS)).ifPresent(run.hooks.flaws::flaw);
         Code intercepted = (outer, object, entry) ->
                 intercepted(outer, entry, advice.isInterceptedInside(), (inner, start) -> code.run(inner, self, start));
         if (advice.transaction().isEmpty()) {
             return intercepted.run(frame, self, state);
         }
         TransactionRules rules = advice.transaction().get();
-        boolean isKnown = run.goal.trustsWiring()
-                || rules.manager().filter(run.model.wiring()::isOwnManager).isPresent();
+        boolean isKnown = run.trustsWiring
+                || rules.manager()
+                        .filter(run.model.spring().wiring()::isOwnManager)
+                        .isPresent();
         return ofSpring(
                 frame,
                 at,
@@ -91,7 +93,7 @@ record Boundaries(Interpreter run) {
                 .repeat(List.of(entry), head -> {
                     Frame inner = frame.nested();
                     List<State> ends = new ArrayList<>();
-                    head.forEach(state -> ends.addAll(StatementInterpreter.states(code.apply(inner, state))));
+                    head.forEach(state -> ends.addAll(State.of(code.apply(inner, state))));
                     inner.exits().all().forEach(exit -> {
                         frame.exits().add(exit);
                         ends.add(exit.state());
@@ -104,7 +106,7 @@ record Boundaries(Interpreter run) {
     }
 
     /** Evaluates a call that runs its callback in a transaction, or on a connection of its own. */
-    Optional<List<State.Result>> callback(SourceCalls.Invocation call, State entry) {
+    Optional<List<State.Result>> callback(Invocation call, State entry) {
         Frame frame = call.frame();
         List<Tracked> arguments = call.arguments();
         if (arguments.isEmpty() || arguments.get(arguments.size() - 1).closure().isEmpty()) {
@@ -114,12 +116,13 @@ record Boundaries(Interpreter run) {
         Code code = (inner, handle, state) -> run.closure(inner, closure, List.of(handle), state);
         Span at = call.span();
         String name = "the callback of " + call.name() + "() in " + frame.name();
-        if (run.model.wiring().isTemplateCall(frame.body(), call.call())) {
+        if (run.model.spring().wiring().isTemplateCall(frame.body(), call.call())) {
             Set<Propagation> propagations = arguments.size() > 1
                     ? Set.of(Propagation.UNKNOWN)
                     : run.model
+                            .spring()
                             .wiring()
-                            .propagations(frame.member(), frame.body().receiver(call.call()), run.goal.trustsWiring());
+                            .propagations(frame.member(), frame.body().receiver(call.call()), run.trustsWiring);
             return Optional.of(propagations.stream()
                     .sorted()
                     .flatMap(each -> ofSpring(frame, at, each, thrown -> true, name, entry, code).stream())
@@ -129,13 +132,13 @@ record Boundaries(Interpreter run) {
             return Optional.of(ofLibrary(
                     frame, at, call.receiver(), entry, !Transactions.nestsBySavepoint(call.name()), name, code));
         } else if (StatementApis.lendsHandle(call.owner(), call.name())) {
-            ConnectionId connection = ConnectionId.ofSession(run.place(frame, at));
+            ConnectionId connection = ConnectionId.ofSession(run.stack.place(frame, at));
             return Optional.of(around(
                     frame,
                     entry.disconnect(connection),
                     Tracked.on(connection),
                     code,
-                    (state, thrown) -> run.commit(state, connection, Gap.mayCommit(name))));
+                    (state, thrown) -> run.ends.commit(state, connection, Gap.mayCommit(name))));
         }
         return Optional.empty();
     }
@@ -161,7 +164,7 @@ record Boundaries(Interpreter run) {
                             ? state.update(scope.thread(), Transaction::markedForRollback)
                             : state);
         }
-        ConnectionId connection = joins ? scope.thread() : ConnectionId.ofTransaction(run.place(frame, at));
+        ConnectionId connection = joins ? scope.thread() : ConnectionId.ofTransaction(run.stack.place(frame, at));
         if (!propagation.ensuresTransaction()) {
             Frame inner = frame.with(scope.on(connection, connection).doubting(Gap.unknownBoundary(name)));
             return code.run(inner, Tracked.on(ConnectionId.UNKNOWN), entry);
@@ -172,7 +175,7 @@ record Boundaries(Interpreter run) {
                 joins
                         ? scope
                         : scope.on(connection, propagation == Propagation.NESTED ? ConnectionId.UNKNOWN : connection));
-        boolean followsCommit = joins && run.model.afterCommit().covers(frame.member(), at);
+        boolean followsCommit = joins && run.model.spring().afterCommit().covers(frame.member(), at);
         boolean isSeparate = !joins && entry.on(scope.thread()).isPresent();
         return around(
                 inner,
@@ -180,9 +183,9 @@ record Boundaries(Interpreter run) {
                 Tracked.on(connection),
                 code,
                 (open, thrown) -> {
-                    State state = run.loaded.ending(connection, open);
+                    State state = run.tracker.loaded().ending(connection, open);
                     if (followsCommit) {
-                        run.mayCommit(state, Gap.AFTER_COMMIT);
+                        run.ends.mayCommit(state, Gap.AFTER_COMMIT);
                     }
                     if (isSeparate
                             && thrown.isEmpty()
@@ -190,14 +193,14 @@ record Boundaries(Interpreter run) {
                                     .filter(each -> !each.held().isEmpty()
                                             && each.writes().isEmpty())
                                     .isPresent()) {
-                        run.goal.flaw(Gap.separateCheck(name));
+                        run.hooks.flaws.flaw(Gap.separateCheck(name));
                     }
                     return thrown.filter(rollsBack).isPresent()
                             ? state.rolledBack(connection)
-                            : run.commit(
+                            : run.ends.commit(
                                     state,
                                     connection,
-                                    () -> thrown.map(each -> Gap.commitsOn(name, each, state.position()))
+                                    () -> thrown.map(each -> Gap.commitsOn(name, each.type(), state.position()))
                                             .orElseGet(() -> isSeparate
                                                     ? Gap.separate(name)
                                                     : Gap.returns(name, state.position())));
@@ -218,20 +221,21 @@ record Boundaries(Interpreter run) {
                 && !receiver.connection().isNone()
                 && !receiver.connection().equals(ConnectionId.UNKNOWN);
         ConnectionId connection =
-                keepsHandle ? receiver.connection() : ConnectionId.ofTransaction(run.place(frame, at));
-        boolean rollsBack = !mayJoin || (!isNested && !run.model.mayBeInTransaction(run.first));
+                keepsHandle ? receiver.connection() : ConnectionId.ofTransaction(run.stack.place(frame, at));
+        boolean rollsBack = !mayJoin || (!isNested && !run.model.mayBeInTransaction(run.stack.first()));
         Gap outer = Gap.mayCommit(name);
-        State start = run.mayCommit(keepsHandle ? entry : entry.disconnect(connection), outer)
+        State start = run.ends
+                .mayCommit(keepsHandle ? entry : entry.disconnect(connection), outer)
                 .with(connection, Optional.of(Transaction.begin(false)));
         return around(
                 frame,
                 start,
                 Tracked.on(connection),
                 code,
-                (state, thrown) -> run.mayCommit(
+                (state, thrown) -> run.ends.mayCommit(
                         thrown.isPresent() && rollsBack
                                 ? state.rolledBack(connection)
-                                : run.commit(
+                                : run.ends.commit(
                                         state,
                                         connection,
                                         () -> thrown.isPresent()

@@ -37,7 +37,7 @@ final class Buffers {
 
     Buffers(TransactionModel model) {
         this.model = model;
-        this.graph = model.graph;
+        this.graph = model.graph();
     }
 
     /**
@@ -115,14 +115,14 @@ final class Buffers {
         BodySyntax syntax = body.syntax();
         StaticType type = body.type(use.at());
         // A claim is judged by where it was fetched.
-        if (use.member().isConstructor() || model.types.holdsClaims(type)) {
+        if (use.member().isConstructor() || model.types().holdsClaims(type)) {
             return false;
         }
         boolean isData = type.isContainer()
                 || PlainCalls.accumulates(type.name())
                 || (graph.module().type(type.name()).isPresent()
                         && !Components.of(graph).contains(type.name())
-                        && model.proxies().isCreatedByHand(type.name()));
+                        && model.spring().proxies().isCreatedByHand(type.name()));
         return syntax.change(use.at())
                         .filter(change -> mayStoreJob(body, change))
                         .isPresent()
@@ -174,7 +174,7 @@ final class Buffers {
     private boolean mayStoreJob(TypedBody body, Expression change) {
         BodySyntax syntax = body.syntax();
         return syntax.ingredients(change)
-                .anyMatch(each -> model.types.holdsClaims(body.type(each))
+                .anyMatch(each -> model.types().holdsClaims(body.type(each))
                         || (each instanceof Expression.Call call
                                 && body.targets(call).stream().anyMatch(model.claimMethods()::areReachedFrom))
                         || syntax.variable(each)

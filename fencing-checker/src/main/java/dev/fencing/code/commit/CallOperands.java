@@ -15,8 +15,9 @@ import java.util.function.Function;
  * Finds the calls of a method whose operands may belong to several jobs. At all others, what the callee has proved for
  * one job stays true. This run does not enter the callees' transactions, so it is cheap even for a long caller.
  */
-final class CallOperands implements Goal {
+final class CallOperands implements OperandGoal, PairingListener {
 
+    private final Prover prover;
     private final TransactionModel model;
     private final Function<Member, Set<ClaimKeys.Pairing>> ofCallee;
     private final Map<Span, Boolean> mixing = new HashMap<>();
@@ -24,13 +25,14 @@ final class CallOperands implements Goal {
     private boolean isComplete;
     private boolean breaksPairing;
 
-    CallOperands(TransactionModel model, Function<Member, Set<ClaimKeys.Pairing>> ofCallee) {
-        this.model = model;
+    CallOperands(Prover prover, Function<Member, Set<ClaimKeys.Pairing>> ofCallee) {
+        this.prover = prover;
+        this.model = prover.model();
         this.ofCallee = ofCallee;
     }
 
     void run(Member member) {
-        isComplete = Interpreter.run(model, this, member, Passage.NEVER);
+        isComplete = prover.run(this, member, Passage.NEVER);
     }
 
     boolean mayMix(Expression call) {
@@ -51,17 +53,12 @@ final class CallOperands implements Goal {
     }
 
     @Override
-    public boolean followsDatabase() {
-        return false;
-    }
-
-    @Override
     public void assume(ClaimKeys.Pairing pairing) {
         pairings.add(pairing);
     }
 
     @Override
-    public void called(SourceCalls.Invocation call, ClaimKeys keys) {
+    public void called(Invocation call, ClaimKeys keys) {
         TypedBody body = call.body();
         boolean mixes = false;
         for (Member callee : model.targets(body, call.call())) {

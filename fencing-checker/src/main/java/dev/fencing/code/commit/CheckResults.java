@@ -18,7 +18,7 @@ record CheckResults(TransactionModel model) {
     private static final Constant BATCHED = Constant.of(Integer.MIN_VALUE + 1002);
 
     /** Returns the result of a library's method that is given the SQL. There is none if the method throws. */
-    static List<State.Result> ofLibrary(SourceCalls.Invocation call, ExecutedSql.Sql sql, boolean found, State state) {
+    static List<State.Result> ofLibrary(Invocation call, ExecutedSql.Sql sql, boolean found, State state) {
         ClaimOutput output = sql.role().output();
         NoRow result = NoRow.ofLibrary(call.body().types(), call.call(), sql.outcome(), output);
         if (result == NoRow.EXCEPTION && !found) {
@@ -38,7 +38,7 @@ record CheckResults(TransactionModel model) {
         boolean mayBeBatched = !found
                 && withoutRow == NoRow.ZERO
                 && !role.output().hasRows()
-                && model.wiring().mayBatch(method);
+                && model.spring().wiring().mayBatch(method);
         return mayBeBatched
                 ? List.of(result, state.marked(new Mark.Batched()).giving(Tracked.UNKNOWN.is(BATCHED)))
                 : List.of(result);

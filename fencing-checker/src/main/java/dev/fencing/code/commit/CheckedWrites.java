@@ -40,6 +40,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
      */
     public record Mismatch(Span root, Member member, Span at, TableName table, Optional<Gap> limit) {}
 
+    private final Prover prover;
     private final TransactionModel model;
     private final boolean isNeeded;
     private final Function<Member, List<Write>> writes;
@@ -55,13 +56,14 @@ public final class CheckedWrites implements Paths.ClaimChecks {
      * have one.
      */
     public CheckedWrites(
-            TransactionModel model,
+            Prover prover,
             Declarations declarations,
             Function<Member, List<Write>> writes,
             Predicate<Member> reachesWrite,
             Supplier<Stream<Member>> compiled) {
         this.compiled = compiled;
-        this.model = model;
+        this.prover = prover;
+        this.model = prover.model();
         this.isNeeded = !declarations.claims().isEmpty()
                 && declarations.fenced().stream().anyMatch(table -> !table.hasEpochColumn());
         this.writes = writes;
@@ -99,8 +101,9 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private boolean addsTransaction(Member member) {
         return model.mayBegin(member)
                 || model.callees(member)
-                        .anyMatch(callee -> model.advice(callee).transaction().isPresent()
-                                && model.passage(callee) == Passage.UNKNOWN);
+                        .anyMatch(callee ->
+                                model.spring().advice(callee).transaction().isPresent()
+                                        && model.spring().passage(callee) == Passage.UNKNOWN);
     }
 
     @Override
@@ -116,9 +119,9 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (model.has(callee, Effect.CHECKS)) {
             // A method that is right behind its proxy has been called wrongly.
             WriteProof proof = new WriteProof(model, writes, reachesWrite);
-            return !model.advice(callee).isPresent()
-                    || model.passage(callee) == Passage.ALWAYS
-                    || !Interpreter.run(model, proof, callee, Passage.ALWAYS)
+            return !model.spring().advice(callee).isPresent()
+                    || model.spring().passage(callee) == Passage.ALWAYS
+                    || !prover.run(proof, callee, Passage.ALWAYS)
                     || !proof.faults.isEmpty();
         }
         boolean isInTransaction =
@@ -132,11 +135,11 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     /** {@code counts} selects the calls that may be those of a template. */
     private boolean hasBoundary(Member member, Predicate<Expression.Call> counts) {
-        TypedBody body = model.graph.body(member);
-        return model.advice(member).transaction().isPresent()
+        TypedBody body = model.graph().body(member);
+        return model.spring().advice(member).transaction().isPresent()
                 || body.syntax().calls().stream()
-                        .anyMatch(call -> model.sql.controls(body, call)
-                                || (counts.test(call) && model.wiring().isTemplateCall(body, call)));
+                        .anyMatch(call -> model.sql().controls(body, call)
+                                || (counts.test(call) && model.spring().wiring().isTemplateCall(body, call)));
     }
 
     /** Whether the application fences by its own claims alone, so that the runtime is no remedy. */
@@ -148,7 +151,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                                 "only own claims",
                                 () -> model.module().hasClaims()
                                         && Stream.of("FencedJob", "dev.fencing.runtime.")
-                                                .noneMatch(model.wiring()::mentions));
+                                                .noneMatch(model.spring().wiring()::mentions));
     }
 
     /** Returns the step that is missing from the proof of some writes. */
@@ -162,7 +165,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (!proof.isComplete) {
             return Gap.TOO_LONG;
         }
-        Gap limit = proof.abandoned.get(proof.siteOf(model.graph.body(member), code));
+        Gap limit = proof.abandoned.get(proof.siteOf(model.graph().body(member), code));
         if (limit != null) {
             return limit;
         }
@@ -216,7 +219,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                             .map(Links.Link::callee)
                             .toList();
             Worklist.closure(below, model::callees).stream()
-                    .filter(model.effects::checksInOwnWrite)
+                    .filter(model.effects()::checksInOwnWrite)
                     .forEach(writer -> model.statementsIn(writer).stream()
                             .flatMap(role -> role.checkedTable().stream())
                             .distinct()
@@ -230,7 +233,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         // Most programs have no such write, and need not resolve the calls of every method to learn that.
         if (hasCheckInWrite == null) {
             hasCheckInWrite =
-                    Stream.concat(model.graph.members(), compiled.get()).anyMatch(model.effects::checksInOwnWrite);
+                    Stream.concat(model.graph().members(), compiled.get()).anyMatch(model.effects()::checksInOwnWrite);
         }
         return hasCheckInWrite
                 && model.has(member, Effect.CHECKS_IN_WRITE)
@@ -240,7 +243,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     /** Returns the writes below an expression that may commit unchecked, or that the interpreter has not met. */
     private List<Site> unproved(Member member, Expression code, FencedTable table) {
         WriteProof proof = proof(member);
-        Span root = proof.siteOf(model.graph.body(member), code);
+        Span root = proof.siteOf(model.graph().body(member), code);
         List<Site> expected = new ArrayList<>(
                 proof.sites(root, member, write -> write.at().span().equals(code.span())));
         Worklist<Member> pending = Worklist.of(model.calleesAt(member, code).toList());
@@ -261,7 +264,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private WriteProof proof(Member member) {
         return proofs.computeIfAbsent(member, key -> {
             WriteProof proof = new WriteProof(model, writes, reachesWrite);
-            proof.isComplete = Interpreter.run(model, proof, member, model.passage(member));
+            proof.isComplete = prover.run(proof, member, model.spring().passage(member));
             return proof;
         });
     }
@@ -270,7 +273,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private CallOperands operands(Member member) {
         CallOperands known = operands.get(member);
         if (known == null) {
-            known = new CallOperands(model, this::pairings);
+            known = new CallOperands(prover, this::pairings);
             operands.put(member, known);
             known.run(member);
         }

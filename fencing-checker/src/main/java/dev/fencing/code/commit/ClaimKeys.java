@@ -27,7 +27,9 @@ final class ClaimKeys {
     /** What the callers of the first method must show: that these are the key and the epoch of one claim. */
     record Pairing(Column column, Operand key, Operand epoch) {}
 
-    private final Interpreter run;
+    private final TransactionModel model;
+    private final BuiltObjects built;
+    private final PairingListener pairings;
 
     /** The position of each parameter of the first method, by its origin. */
     private final Map<Integer, Integer> parameters = new HashMap<>();
@@ -40,8 +42,10 @@ final class ClaimKeys {
 
     private final Set<ClaimId> rows = new HashSet<>();
 
-    ClaimKeys(Interpreter run) {
-        this.run = run;
+    ClaimKeys(TransactionModel model, BuiltObjects built, PairingListener pairings) {
+        this.model = model;
+        this.built = built;
+        this.pairings = pairings;
     }
 
     Tracked parameter(int position, int place, Tracked value) {
@@ -166,7 +170,7 @@ final class ClaimKeys {
         Optional<Pairing> pairing = operand(key)
                 .flatMap(first ->
                         epoch.identity().flatMap(this::operand).map(second -> new Pairing(column, first, second)));
-        pairing.ifPresent(run.goal::assume);
+        pairing.ifPresent(pairings::assume);
         return pairing.isPresent();
     }
 
@@ -177,7 +181,7 @@ final class ClaimKeys {
         Set<Identity.Step> known = epoch.identity().stream()
                 .flatMap(each -> each.path().stream())
                 .filter(step -> holdsClaim(step.owner()))
-                .flatMap(step -> run.model.keyFields.of(step.owner(), column.name()).stream())
+                .flatMap(step -> model.keyFields().of(step.owner(), column.name()).stream())
                 .collect(Collectors.toSet());
         return !epoch.identity().equals(Optional.of(key))
                 && (known.isEmpty() || key.path().stream().anyMatch(known::contains));
@@ -185,15 +189,14 @@ final class ClaimKeys {
 
     private boolean isSingleField(Identity name) {
         return name.path().stream()
-                .anyMatch(step -> run.model
-                        .module()
+                .anyMatch(step -> model.module()
                         .field(step.owner(), step.name())
                         .filter(each -> Containers.isValue(each.field().type()))
                         .isPresent());
     }
 
     private boolean holdsClaim(String type) {
-        return run.model.types.of(StaticType.of(type)) == ClaimTypes.Count.ONE;
+        return model.types().of(StaticType.of(type)) == ClaimTypes.Count.ONE;
     }
 
     private Set<Identity> argumentsOf(Set<ClaimId> claims) {
@@ -212,7 +215,7 @@ final class ClaimKeys {
         // An operand without a name is still the same as itself, and no other.
         Identity name = whole.identity().orElse(Identity.at(Integer.MIN_VALUE + 1 + operand.position()));
         for (Identity.Step step : operand.path()) {
-            name = run.identities.then(name, step);
+            name = built.then(name, step);
         }
         return whole.named(Optional.of(name));
     }

@@ -35,7 +35,7 @@ final class ClaimMethods {
 
     ClaimMethods(TransactionModel model) {
         this.model = model;
-        this.graph = model.graph;
+        this.graph = model.graph();
         this.methods = graph.members()
                 .filter(each ->
                         ClaimCallers.of(graph.module()).has(each.method().name()) && model.claims(each))
@@ -61,7 +61,7 @@ final class ClaimMethods {
                         .allMatch(link -> link.places().equals(Set.of(Placement.ELSEWHERE))
                                 && (model.claims(link.callee())
                                         || JobCode.of(graph.module()).holdsClaimAt(member, link.call())))
-                && !model.effects.hasItself(member, Effect.DATABASE);
+                && !model.effects().hasItself(member, Effect.DATABASE);
     }
 
     /** Returns the methods that wait for a claim method, and so can get its result or have a transaction around it. */
@@ -94,14 +94,16 @@ final class ClaimMethods {
         Callee callee = model.callee(member);
         TypedBody body = graph.body(member);
         return (!callee.epochs().isEmpty() && !model.claims(member))
-                || model.types.holdsClaims(StaticType.of(member.className()))
-                || member.method().parameters().stream().anyMatch(each -> model.types.holdsClaims(body.typeOf(each)));
+                || model.types().holdsClaims(StaticType.of(member.className()))
+                || member.method().parameters().stream()
+                        .anyMatch(each -> model.types().holdsClaims(body.typeOf(each)));
     }
 
     private boolean hasClaimInField(Member member) {
         TypedBody body = graph.body(member);
         return body.syntax().expressions().stream()
-                .anyMatch(each -> body.types().ownField(each).isPresent() && model.types.holdsClaims(body.type(each)));
+                .anyMatch(each ->
+                        body.types().ownField(each).isPresent() && model.types().holdsClaims(body.type(each)));
     }
 
     /** Whether the claims of a table are in view, and none of them stores one ticket in several rows. */
@@ -135,7 +137,8 @@ final class ClaimMethods {
     private List<StatementRole.RowWrite> writesOf(ClaimTable table) {
         return statements().stream()
                 .flatMap(each -> each.rowWrite().stream())
-                .filter(each -> model.sql.tableOf(each.table()).equals(model.sql.tableOf(table)))
+                .filter(each ->
+                        model.sql().tableOf(each.table()).equals(model.sql().tableOf(table)))
                 .toList();
     }
 

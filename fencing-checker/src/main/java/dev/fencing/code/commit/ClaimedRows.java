@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks that a claim method returns only the locked rows that it has claimed, with the epochs that it has stored. */
-record ClaimedRows(Interpreter run) {
+record ClaimedRows(RowTracker run, EntityListener listener) {
     /** The value is computed from a row. */
     private record FromRow(int row) implements Tracked.Label {}
 
@@ -59,9 +59,8 @@ record ClaimedRows(Interpreter run) {
     }
 
     /** Notes with which epoch a constructor makes a claim's object. */
-    Tracked constructed(SourceCalls.Invocation call, String type, Tracked object) {
-        if (!run.goal.needsStores()
-                || !run.rows.areInUse()
+    Tracked constructed(Invocation call, String type, Tracked object) {
+        if (!run.rows.areInUse()
                 || call.arguments().stream().anyMatch(each -> each.object() instanceof RowValue.Others)) {
             return object;
         }
@@ -69,7 +68,7 @@ record ClaimedRows(Interpreter run) {
         if (epochs.isEmpty()) {
             return object;
         }
-        Tracked.Label label = run.model.keyFields.filledBy(call.body(), call.call(), type).entrySet().stream()
+        Tracked.Label label = run.model.keyFields().filledBy(call.body(), call.call(), type).entrySet().stream()
                 .filter(each -> epochs.contains(each.getValue().field().name())
                         && each.getKey() < call.arguments().size())
                 .findFirst()
@@ -88,7 +87,7 @@ record ClaimedRows(Interpreter run) {
         StaticType type = new TypeScope(run.model.module(), method)
                 .result(method.method())
                 .content();
-        boolean isTraced = !run.model.types.holdsClaims(type)
+        boolean isTraced = !run.model.types().holdsClaims(type)
                 || results.stream()
                         .flatMap(each -> each.value().taints().stream())
                         .anyMatch(each -> each instanceof FromRow || each instanceof WithEpoch);
@@ -96,7 +95,7 @@ record ClaimedRows(Interpreter run) {
                 .flatMap(each -> fault(method, type, each).stream())
                 .findFirst()
                 .or(() -> Optional.of(RowGaps.OTHER_EPOCH).filter(any -> !isTraced))
-                .ifPresent(run.goal::failClaim);
+                .ifPresent(listener::failClaim);
         return results.stream()
                 .map(each ->
                         each.state().unmarked(Mark.Claimed.class::isInstance).giving(each.value()))
@@ -121,7 +120,7 @@ record ClaimedRows(Interpreter run) {
         List<Integer> rows = value.taints().stream()
                 .flatMap(each -> each instanceof FromRow from ? Stream.of(from.row()) : Stream.empty())
                 .toList();
-        if (!run.model.types.holdsClaims(type)) {
+        if (!run.model.types().holdsClaims(type)) {
             return stored.isEmpty()
                     ? Optional.of(RowGaps.NOT_CLAIMED)
                     : Optional.of(RowGaps.OTHER_EPOCH)
@@ -134,7 +133,7 @@ record ClaimedRows(Interpreter run) {
         boolean hasEpoch = !epochs.isEmpty()
                 || (rows.isEmpty()
                         ? value.claims().isEmpty() || value.claims().stream().allMatch(ClaimId::many)
-                        : run.model.sql.mayLeadToJob(type));
+                        : run.model.sql().mayLeadToJob(type));
         return Optional.of(RowGaps.OTHER_EPOCH)
                 .filter(any -> !hasEpoch || !stored.containsAll(epochs) || value.has(new Faulty(RowGaps.OTHER_EPOCH)));
     }

@@ -9,13 +9,13 @@ import java.util.Set;
 record ConnectionCalls(Interpreter run) {
 
     /** Evaluates a call of a library, if it is one of those. */
-    Optional<State.Result> call(SourceCalls.Invocation call, State state) {
+    Optional<State.Result> call(Invocation call, State state) {
         Frame frame = call.frame();
         String owner = call.owner();
         ConnectionId connection = call.receiver().connection();
         if (StatementApis.returnsThreadConnection(owner, call.name())) {
             boolean joins = call.call().arguments().stream()
-                    .allMatch(pool -> run.model.wiring().isOwnPool(frame.member(), pool));
+                    .allMatch(pool -> run.model.spring().wiring().isOwnPool(frame.member(), pool));
             ConnectionId lent = joins ? lent(call, frame.scope().thread(), state) : ConnectionId.UNKNOWN;
             run.failures.ofLibrary(call, state, state);
             return Optional.of((lent.keepsSession() ? forget(state, lent, frame) : state).giving(Tracked.on(lent)));
@@ -34,11 +34,11 @@ record ConnectionCalls(Interpreter run) {
                     state.update(connection, Transaction::markedForRollback).giving(Tracked.UNKNOWN));
         } else if (connection.isNone() && StatementApis.opensConnection(owner, call.name())) {
             run.failures.ofLibrary(call, state, state);
-            ConnectionId opened = ConnectionId.ofSession(run.place(frame, call.span()));
+            ConnectionId opened = ConnectionId.ofSession(run.stack.place(frame, call.span()));
             return Optional.of(forget(state, opened, frame).giving(Tracked.on(opened)));
-        } else if (run.model.sql.controls(frame.body(), call.call())
+        } else if (run.model.sql().controls(frame.body(), call.call())
                 || (call.name().equals("close") && StatementApis.keepsConnection(owner))) {
-            State after = control(call, run.escape(frame, call.arguments(), state));
+            State after = control(call, run.detached.escape(frame, call.arguments(), state));
             run.failures.ofLibrary(call, after, after);
             return Optional.of(after.giving(call.name().equals("begin") ? call.receiver() : Tracked.UNKNOWN));
         }
@@ -46,20 +46,21 @@ record ConnectionCalls(Interpreter run) {
     }
 
     /** Outside its own transactions, Spring takes a new connection for each call, which no template shares. */
-    ConnectionId lent(SourceCalls.Invocation call, ConnectionId connection, State state) {
+    ConnectionId lent(Invocation call, ConnectionId connection, State state) {
         return connection.equals(call.frame().scope().thread())
                         && state.on(connection).isEmpty()
-                ? ConnectionId.ofSession(run.place(call.frame(), call.span()))
+                ? ConnectionId.ofSession(run.stack.place(call.frame(), call.span()))
                 : connection;
     }
 
     /** Makes room for a new connection, from the place that has opened one before. */
     State forget(State state, ConnectionId connection, Frame frame) {
-        return run.commit(state, connection, Gap.mayCommit("a connection that " + frame.name() + " leaves open"))
+        return run.ends
+                .commit(state, connection, Gap.mayCommit("a connection that " + frame.name() + " leaves open"))
                 .disconnect(connection);
     }
 
-    private State control(SourceCalls.Invocation call, State state) {
+    private State control(Invocation call, State state) {
         ConnectionId connection = call.receiver().connection();
         Constant argument = call.arguments().isEmpty()
                 ? Constant.UNKNOWN
@@ -88,10 +89,10 @@ record ConnectionCalls(Interpreter run) {
             return closed(rest, connection, fault);
         }
         // Two objects may stand for one connection, so the call may end any transaction.
-        State ended = run.mayCommit(rest, fault);
+        State ended = run.ends.mayCommit(rest, fault);
         for (ConnectionId each :
                 isKnown ? Set.of(connection) : ended.transactions().keySet()) {
-            ended = run.commit(ended, each, fault);
+            ended = run.ends.commit(ended, each, fault);
         }
         return ended.with(connection, next);
     }
@@ -102,12 +103,13 @@ record ConnectionCalls(Interpreter run) {
             return closed(state, connection, Gap.mayCommit("closing the connection in " + frame.name()));
         }
         return run.model.closers(type).stream().anyMatch(each -> run.model.has(each, Effect.DATABASE))
-                ? run.mayCommit(state, Gap.UNFOLLOWED)
+                ? run.ends.mayCommit(state, Gap.UNFOLLOWED)
                 : state;
     }
 
     private State closed(State state, ConnectionId connection, Gap fault) {
-        state.on(connection).ifPresent(each -> each.unchecked().forEach(write -> run.goal.fail(write.site(), fault)));
+        state.on(connection)
+                .ifPresent(each -> each.unchecked().forEach(write -> run.hooks.gaps.fail(write.site(), fault)));
         return state.with(connection, Optional.empty());
     }
 }

@@ -22,19 +22,19 @@ record DatabaseCalls(Interpreter run) {
 
     /** The change of an entity is written by the persistence context that has loaded it. */
     State changeEntity(Frame frame, Expression change, Tracked entity, List<Tracked> operands, State state) {
-        Set<Site> sites = run.goal.sitesAt(run.root(frame, change), frame.body(), Optional.of(change)).stream()
+        Set<Site> sites = run.hooks.sites.sitesAt(frame.root(change), frame.body(), Optional.of(change)).stream()
                 .filter(site -> run.model.changesEntity(frame.body(), change, site))
                 .collect(Collectors.toSet());
-        if (!sites.isEmpty() && run.goal.needsStores()) {
-            return run.changes.reached(frame, change, sites, operands, state);
+        if (!sites.isEmpty() && run.tracker.stores().isPresent()) {
+            return run.tracker.stores().get().reached(frame, change, sites, operands, state);
         }
         ConnectionId context = entity.handle().context().or(ConnectionId.THREAD);
         return sites.isEmpty()
                 ? state
-                : run.goal.execute(
-                        new Goal.Execution(
+                : run.hooks.sites.execute(
+                        new SiteExecution(
                                 frame,
-                                run.root(frame, change),
+                                frame.root(change),
                                 change.span(),
                                 context,
                                 sites,
@@ -44,12 +44,12 @@ record DatabaseCalls(Interpreter run) {
     }
 
     /** Runs a statement that a library's method is given. */
-    List<State.Result> direct(SourceCalls.Invocation call, State entry) {
+    List<State.Result> direct(Invocation call, State entry) {
         Frame frame = call.frame();
-        ConnectionId connection =
-                connection(call, run.model.wiring().joinsThread(frame.member(), call.call(), run.goal.trustsWiring()));
+        ConnectionId connection = connection(
+                call, run.model.spring().wiring().joinsThread(frame.member(), call.call(), run.trustsWiring));
         List<ExecutedSql.Sql> sql =
-                run.model.sql.of(frame.body(), call.call(), frame.call().callers());
+                run.model.sql().of(frame.body(), call.call(), frame.call().callers());
         Optional<Closure> callback = call.closures().findFirst();
         boolean passesConnection = callback.isPresent()
                 && call.arguments().get(0).closure().isPresent()
@@ -59,7 +59,7 @@ record DatabaseCalls(Interpreter run) {
                     call,
                     connection,
                     sql,
-                    run.escape(frame, call.arguments(), entry),
+                    run.detached.escape(frame, call.arguments(), entry),
                     (state, found) -> CheckResults.ofLibrary(call, sql.get(0), found, state));
         }
         // The template executes the statement that the callback prepares.
@@ -69,7 +69,7 @@ record DatabaseCalls(Interpreter run) {
                         frame,
                         callback.get(),
                         List.of(given),
-                        run.escape(
+                        run.detached.escape(
                                 frame,
                                 call.arguments().subList(1, call.arguments().size()),
                                 given.connection().equals(connection)
@@ -81,10 +81,10 @@ record DatabaseCalls(Interpreter run) {
                                     Stream.of(each.value().is(Constant.UNKNOWN)), call.arguments().stream())
                             .toList();
                     boolean hasRun = !StatementApis.executesPrepared(call.name());
-                    SourceCalls.Invocation whole =
-                            new SourceCalls.Invocation(frame, call.call(), call.receiver(), operands, call.sites());
-                    List<ExecutedSql.Sql> prepared = run.model.sql.preparedIn(
-                            frame.body(), callback.get().code());
+                    Invocation whole = new Invocation(frame, call.call(), call.receiver(), operands, call.sites());
+                    List<ExecutedSql.Sql> prepared = run.model
+                            .sql()
+                            .preparedIn(frame.body(), callback.get().code());
                     return hasRun
                             ? Stream.of(each)
                             : execute(
@@ -99,21 +99,21 @@ record DatabaseCalls(Interpreter run) {
     }
 
     /** Runs the statement of a mapper's or repository's method. */
-    List<State.Result> declared(SourceCalls.Invocation invocation, Member method, State entry) {
+    List<State.Result> declared(Invocation invocation, Member method, State entry) {
         Frame frame = invocation.frame();
-        Set<Site> own =
-                run.goal.sitesAt(run.root(frame, invocation.call()), run.model.graph.body(method), Optional.empty());
-        SourceCalls.Invocation call = new SourceCalls.Invocation(
+        Set<Site> own = run.hooks.sites.sitesAt(
+                frame.root(invocation.call()), run.model.graph().body(method), Optional.empty());
+        Invocation call = new Invocation(
                 frame,
                 invocation.call(),
                 invocation.receiver(),
                 invocation.arguments(),
                 ClaimId.union(own, invocation.sites()));
-        boolean joins = run.model.sql.declared.joinsThread(method)
-                && run.model.wiring().joinsThread(frame.member(), call.call(), run.goal.trustsWiring());
+        boolean joins = run.model.sql().declared().joinsThread(method)
+                && run.model.spring().wiring().joinsThread(frame.member(), call.call(), run.trustsWiring);
         ConnectionId connection = connection(call, joins);
-        List<ExecutedSql.Sql> sql = run.model.sql.declared.of(method);
-        State state = run.escape(frame, call.arguments(), entry);
+        List<ExecutedSql.Sql> sql = run.model.sql().declared().of(method);
+        State state = run.detached.escape(frame, call.arguments(), entry);
         run.model
                 .thrownBy(method)
                 .forEach(type -> frame.exits().raise(state.updateAll(Transaction::restarted), Thrown.anyOf(type)));
@@ -126,7 +126,7 @@ record DatabaseCalls(Interpreter run) {
                         .ofDeclared(method, sql.get(0).role(), found, after));
     }
 
-    private static ConnectionId connection(SourceCalls.Invocation call, boolean joinsThread) {
+    private static ConnectionId connection(Invocation call, boolean joinsThread) {
         if ((StatementApis.runsLater(call.name()) || isLeftUnexecuted(call))
                 && call.targets().isEmpty()) {
             return ConnectionId.UNKNOWN;
@@ -137,7 +137,7 @@ record DatabaseCalls(Interpreter run) {
     }
 
     /** Whoever is given the description of a query's rows runs that query, at any time. */
-    private static boolean isLeftUnexecuted(SourceCalls.Invocation call) {
+    private static boolean isLeftUnexecuted(Invocation call) {
         BodySyntax syntax = call.frame().syntax();
         if (syntax.chain(call.call())
                         .noneMatch(each -> StatementApis.describesRows(
@@ -156,7 +156,7 @@ record DatabaseCalls(Interpreter run) {
 
     /** Sends a statement. {@code answer} gives the result of a claim check that has, or has not, found its row. */
     private List<State.Result> execute(
-            SourceCalls.Invocation call,
+            Invocation call,
             ConnectionId connection,
             List<ExecutedSql.Sql> sql,
             State entry,
@@ -170,27 +170,27 @@ record DatabaseCalls(Interpreter run) {
         boolean isLate = sites.stream().anyMatch(Site::managed)
                 && connection.equals(frame.scope().thread());
         UnaryOperator<State> commits = state -> roles.stream().anyMatch(StatementRole::mayCommit)
-                ? run.mayCommit(state, Gap.mayCommit("the statement of " + call.name() + "() in " + frame.name()))
+                ? run.ends.mayCommit(state, Gap.mayCommit("the statement of " + call.name() + "() in " + frame.name()))
                 : state;
-        Goal.Execution execution = new Goal.Execution(
+        SiteExecution execution = new SiteExecution(
                 frame,
-                run.root(frame, call.call()),
+                frame.root(call.call()),
                 call.span(),
                 isLate ? frame.scope().context() : connection,
                 sites,
                 value,
                 roles);
-        State state = commits.apply(run.goal.execute(execution, commits.apply(entry)));
+        State state = commits.apply(run.hooks.sites.execute(execution, commits.apply(entry)));
         // After a deadlock, MySQL has rolled back and released the locks, and takes further statements.
         run.failures.ofLibrary(call, state, state.updateAll(Transaction::restarted));
-        Set<ClaimId> claims = new CheckedClaims(run).of(call, connection, sql, state);
+        Set<ClaimId> claims = run.checks.of(call, connection, sql, state);
         StaticType type = call.type();
         Tracked result = Containers.isValue(type.name()) ? value.with(Tracked.Handle.NONE) : value;
-        Sent statement = new Sent(run, call, connection, sql);
+        Sent statement = new Sent(run.stack, run.checks, call, connection, sql);
         if (claims.isEmpty()) {
             boolean isCandidate = result.claims().isEmpty()
                     && (roles.stream().anyMatch(StatementRole::readsClaims)
-                            || run.model.sql.jobTableOf(type.content().name()).isPresent());
+                            || run.model.sql().jobTableOf(type.content().name()).isPresent());
             return run.ownClaims.isClaim(statement, state)
                     ? run.ownClaims.send(statement, state.giving(result), answer)
                     : answered(
@@ -198,10 +198,7 @@ record DatabaseCalls(Interpreter run) {
                             claims,
                             run.identities.loaded(call, state.giving(result.asCandidate(isCandidate))));
         }
-        State found = state.update(
-                connection,
-                each -> each.check(
-                        run.goal.countsClaims() ? ClaimId.union(claims, Set.of(ClaimId.CANDIDATES)) : claims));
+        State found = run.checks.hold(connection, claims, state);
         List<State.Result> results = new ArrayList<>();
         answer.apply(found, true)
                 .forEach(each -> results.addAll(answered(
@@ -210,13 +207,16 @@ record DatabaseCalls(Interpreter run) {
                 .forEach(each -> results.addAll(answered(
                         statement,
                         Set.of(),
-                        run.goal
+                        run.hooks
+                                .misses
                                 .missed(connection, claims, each)
                                 .giving(result.is(each.value().constant())))));
         return results;
     }
 
     private List<State.Result> answered(Sent statement, Set<ClaimId> checked, State.Result result) {
-        return run.queries.answered(statement, !checked.isEmpty(), run.goal.answered(statement, checked, result));
+        return run.tracker
+                .queries()
+                .answered(statement, !checked.isEmpty(), run.hooks.statements.answered(statement, checked, result));
     }
 }

@@ -180,8 +180,7 @@ final class DeclaredStatements {
                 });
     }
 
-    private Optional<Bound> argument(
-            Member method, StatementRole.Bind bind, SqlUse.Bound bound, SourceCalls.Invocation call) {
+    private Optional<Bound> argument(Member method, StatementRole.Bind bind, SqlUse.Bound bound, Invocation call) {
         Span parameter = bound.at();
         List<Span> all =
                 method.method().parameters().stream().map(Parameter::span).toList();

@@ -16,11 +16,13 @@ final class EarlierValues {
 
     private record Argument(Span call, int position) {}
 
+    private final Prover prover;
     private final TransactionModel model;
     private final Map<Member, Optional<Map<Argument, Tracked>>> passed = new HashMap<>();
 
-    EarlierValues(TransactionModel model) {
-        this.model = model;
+    EarlierValues(Prover prover) {
+        this.prover = prover;
+        this.model = prover.model();
     }
 
     /** Returns the value of a parameter whose type holds no claim. */
@@ -43,22 +45,17 @@ final class EarlierValues {
         Map<Argument, Tracked> all = new HashMap<>();
         if (passed.putIfAbsent(caller, Optional.of(all)) == null
                 && caller.hasBody()
-                && !Interpreter.run(model, new Arguments(all), caller, Passage.NEVER)) {
+                && !prover.run(new Arguments(all), caller, Passage.NEVER)) {
             passed.put(caller, Optional.empty());
         }
         return passed.getOrDefault(caller, Optional.empty());
     }
 
-    private record Arguments(Map<Argument, Tracked> all) implements Goal {
-
-        @Override
-        public boolean followsDatabase() {
-            return false;
-        }
+    private record Arguments(Map<Argument, Tracked> all) implements OperandGoal {
 
         /** The key or the worker's name with which an earlier claim was made is no result of it. */
         @Override
-        public void called(SourceCalls.Invocation call, ClaimKeys keys) {
+        public void called(Invocation call, ClaimKeys keys) {
             for (int i = 0; i < call.arguments().size(); i++) {
                 Tracked value = call.arguments().get(i);
                 Tracked input = Tracked.INPUT.asCandidate(value.has(Tracked.Taint.CANDIDATE));

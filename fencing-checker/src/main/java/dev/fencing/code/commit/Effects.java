@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class Effects {
 
     private final TransactionModel model;
+    private final Predicate<Member> reachesJavaCheck;
     private final Summary ofCalls = new Summary(this::ofCalls);
     private final Summary ofBoundaries = new Summary(this::ofBoundaries);
     private final Summary ofStatements = new Summary(this::ofStatements);
@@ -41,15 +43,14 @@ final class Effects {
     private final Map<Member, Boolean> helpers = new HashMap<>();
     private @Nullable Set<Member> aboveChecks;
 
-    Effects(TransactionModel model) {
+    Effects(TransactionModel model, Predicate<Member> reachesJavaCheck) {
         this.model = model;
+        this.reachesJavaCheck = reachesJavaCheck;
     }
 
     boolean has(Member member, Effect effect) {
         return summary(effect).withCallees.get(member).contains(effect)
-                || (effect == Effect.CHECKS
-                        && has(member, Effect.LOCKS_KEY)
-                        && model.javaChecks.areReachedFrom(member));
+                || (effect == Effect.CHECKS && has(member, Effect.LOCKS_KEY) && reachesJavaCheck.test(member));
     }
 
     boolean hasItself(Member member, Effect effect) {
@@ -63,11 +64,16 @@ final class Effects {
     boolean reachesCheck(Member member) {
         if (aboveChecks == null) {
             aboveChecks = model.links()
-                    .above(model.graph
+                    .above(model.graph()
                             .members()
-                            .filter(each -> model.sql.mayNameClaimTable(each) && hasItself(each, Effect.CHECKS)));
+                            .filter(each -> model.sql().mayNameClaimTable(each) && hasItself(each, Effect.CHECKS)));
         }
-        return aboveChecks.contains(member) || model.javaChecks.areReachedFrom(member);
+        return aboveChecks.contains(member) || reachesJavaCheck.test(member);
+    }
+
+    /** Whether a method leads to a lock after which Java compares the epoch. */
+    boolean reachesJavaCheck(Member member) {
+        return reachesJavaCheck.test(member);
     }
 
     private Summary summary(Effect effect) {
@@ -88,8 +94,8 @@ final class Effects {
 
     private Set<Effect> ofCalls(Member member) {
         Set<Effect> found = EnumSet.noneOf(Effect.class);
-        TypedBody body = model.graph.body(member);
-        if (model.sql.declared.isDeclaration(member)) {
+        TypedBody body = model.graph().body(member);
+        if (model.sql().declared().isDeclaration(member)) {
             found.add(Effect.DATABASE);
         }
         for (Expression.Call call : body.syntax().calls()) {
@@ -99,7 +105,7 @@ final class Effects {
                 found.add(Effect.SNEAKS);
             } else if (call.arguments().isEmpty()
                     && PlainCalls.readsThreadContext(body.owner(call), call.name())
-                    && model.types.holdsClaims(body.type(call))) {
+                    && model.types().holdsClaims(body.type(call))) {
                 found.add(Effect.READS_CONTEXT);
             }
         }
@@ -112,19 +118,19 @@ final class Effects {
     }
 
     private Set<Effect> ofBoundaries(Member member) {
-        TypedBody body = model.graph.body(member);
-        ProxyAdvice advice = model.advice(member);
+        TypedBody body = model.graph().body(member);
+        ProxyAdvice advice = model.spring().advice(member);
         return advice.transaction().isPresent()
                         || advice.isJdbiTransaction()
                         || body.syntax().calls().stream()
-                                .anyMatch(call -> model.wiring().isTemplateCall(body, call))
+                                .anyMatch(call -> model.spring().wiring().isTemplateCall(body, call))
                 ? Set.of(Effect.BEGINS)
                 : Set.of();
     }
 
     private Set<Effect> ofStatements(Member member) {
         Set<Effect> found = EnumSet.noneOf(Effect.class);
-        List<StatementRole> statements = model.sql.mayNameClaimTable(member) ? model.statementsIn(member) : List.of();
+        List<StatementRole> statements = model.sql().mayNameClaimTable(member) ? model.statementsIn(member) : List.of();
         for (StatementRole role : statements) {
             found.addAll(locks(role));
             if (role.changesJobs()) {
@@ -140,13 +146,13 @@ final class Effects {
                 found.add(Effect.ENQUEUES);
             }
         }
-        TypedBody body = model.graph.body(member);
+        TypedBody body = model.graph().body(member);
         for (Expression.Call call : body.syntax().calls()) {
-            model.sql.lockingFind(body, call).ifPresent(each -> found.addAll(locks(each.role())));
+            model.sql().lockingFind(body, call).ifPresent(each -> found.addAll(locks(each.role())));
             if (PersistenceContexts.isClearedBy(body, call)) {
                 found.add(Effect.BYPASSES_ENTITIES);
             }
-            if (model.sql.savesJob(body, call)) {
+            if (model.sql().savesJob(body, call)) {
                 found.add(Effect.ENQUEUES);
             }
         }
@@ -193,11 +199,13 @@ final class Effects {
 
     private boolean interferes(Member member) {
         if (!has(member, Effect.DATABASE)) {
-            return !member.isCompiled() && !member.method().isVoid() && model.buffers.areReadBy(member);
+            return !member.isCompiled()
+                    && !member.method().isVoid()
+                    && model.buffers().areReadBy(member);
         }
-        TypedBody body = model.graph.body(member);
+        TypedBody body = model.graph().body(member);
         BodySyntax syntax = body.syntax();
-        ProxyAdvice advice = model.advice(member);
+        ProxyAdvice advice = model.spring().advice(member);
         return (member.isCompiled() && member.hasBody())
                 || advice.isInterceptedInside()
                 || advice.isInterceptedOutside()
@@ -210,10 +218,10 @@ final class Effects {
                                         .content()
                                         .name()))
                         .isPresent()
-                || model.buffers.areReadBy(member)
+                || model.buffers().areReadBy(member)
                 || syntax.calls().stream()
-                        .anyMatch(call -> model.sql.controls(body, call)
-                                || model.wiring().isTemplateCall(body, call)
+                        .anyMatch(call -> model.sql().controls(body, call)
+                                || model.spring().wiring().isTemplateCall(body, call)
                                 || call.name().equals("setRollbackOnly")
                                 || (StatementApis.keepsConnection(
                                                 body.type(call).name())
@@ -257,12 +265,12 @@ final class Effects {
         Stream<StatementRole> passed = model.links().from(member).stream()
                 .filter(link -> runsGivenSql(link.callee()))
                 .flatMap(link -> {
-                    TypedBody helper = model.graph.body(link.callee());
+                    TypedBody helper = model.graph().body(link.callee());
                     return helper.syntax().calls().stream()
                             .filter(call -> helper.targets(call).isEmpty() && model.usesDatabase(helper, call))
                             .flatMap(call ->
                                     model
-                                            .sql
+                                            .sql()
                                             .of(
                                                     helper,
                                                     call,
@@ -278,15 +286,15 @@ final class Effects {
     }
 
     private Set<Effect> ofEntities(Member member) {
-        TypedBody body = model.graph.body(member);
-        return body.syntax().calls().stream().anyMatch(call -> model.jobLoads.mayLoad(body, call))
+        TypedBody body = model.graph().body(member);
+        return body.syntax().calls().stream().anyMatch(call -> model.jobLoads().mayLoad(body, call))
                 ? Set.of(Effect.LOADS_JOBS)
                 : Set.of();
     }
 
     /** This also evaluates the callers of SQL helpers, so it is kept apart from the other effects of statements. */
     private Set<Effect> ofWrites(Member member) {
-        TypedBody body = model.graph.body(member);
+        TypedBody body = model.graph().body(member);
         return ofStatements.own(member).contains(Effect.CHECKS_IN_WRITE)
                         || body.syntax().calls().stream().anyMatch(call -> passesCheckedWrite(body, call))
                 ? Set.of(Effect.CHECKS_IN_WRITE)
@@ -295,12 +303,12 @@ final class Effects {
 
     private boolean passesCheckedWrite(TypedBody body, Expression.Call call) {
         return !body.member().isCompiled()
-                && model.sql.mayNameClaimTable(body.member())
+                && model.sql().mayNameClaimTable(body.member())
                 && call.arguments().stream()
                         .anyMatch(each -> each instanceof Expression.Concatenation
                                 || Names.isTextType(body.type(each).name()))
                 && body.targetsWithBody(call).stream().anyMatch(each -> has(each, Effect.DATABASE))
-                && model.sql.passedTo(body.member(), call.span()).stream()
+                && model.sql().passedTo(body.member(), call.span()).stream()
                         .anyMatch(role -> role.checkedTable().isPresent());
     }
 
@@ -308,14 +316,14 @@ final class Effects {
         Callee callee = model.callee(member);
         boolean takesClaim = !callee.epochs().isEmpty()
                 || callee.parameterTypes().stream()
-                        .anyMatch(type ->
-                                !type.startsWith("dev.fencing.") && model.types.holdsClaims(StaticType.of(type)));
+                        .anyMatch(type -> !type.startsWith("dev.fencing.")
+                                && model.types().holdsClaims(StaticType.of(type)));
         return takesClaim
                 && !member.isConstructor()
                 && (member.hasBody()
                         ? member.isCompiled()
-                        : model.graph.subtypes(member.className()).findAny().isEmpty()
-                                && !model.sql.declared.isRepository(member.className()));
+                        : model.graph().subtypes(member.className()).findAny().isEmpty()
+                                && !model.sql().declared().isRepository(member.className()));
     }
 
     private final class Summary {

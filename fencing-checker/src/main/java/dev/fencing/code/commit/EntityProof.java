@@ -1,6 +1,7 @@
 package dev.fencing.code.commit;
 
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.table.RowLock;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the changes that one method makes to locked entities into {@link RowStatement}s. */
-final class EntityProof extends RowProof {
+final class EntityProof extends RowProof implements EntityListener, FlawListener {
     private record Written(RowSource source, LockedRow row) {
         RowStatement.Role role() {
             if (!row.has(LockedRow.Flag.IN_CLAIM_METHOD)) {
@@ -142,13 +143,13 @@ final class EntityProof extends RowProof {
     }
 
     @Override
-    boolean isSite(Member in, Span code) {
-        return changes.apply(in).containsKey(code);
+    Optional<Site> siteAt(Member in, Span code) {
+        return changes.apply(in).containsKey(code) ? Optional.of(new Site(code, in, code, "", true)) : Optional.empty();
     }
 
     @Override
-    public boolean needsStores() {
-        return true;
+    public Set<Site> sitesOf(Frame frame, Expression change) {
+        return sitesAt(frame.root(change), frame.body(), Optional.of(change));
     }
 
     @Override

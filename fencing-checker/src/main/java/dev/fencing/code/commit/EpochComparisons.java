@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
  * to that check.
  */
 final class EpochComparisons {
-    private final Interpreter run;
+    private final RowTracker run;
     private final Map<Integer, Set<String>> statuses = new HashMap<>();
 
-    EpochComparisons(Interpreter run) {
+    EpochComparisons(RowTracker run) {
         this.run = run;
     }
 
@@ -36,26 +36,34 @@ final class EpochComparisons {
             Frame frame, Expression test, int row, Tracked epoch, boolean isByValue, boolean mayBeNull, State state) {
         RowSource source = run.rows.source(row);
         Position at = new Position(frame.member(), test.span());
-        Set<ClaimId> claims =
-                source.keys() > 0 && run.goal.isJudged(run, new JavaChecks.Comparison(source.at(), at), epoch)
-                        ? new CheckedClaims(run).ofRow(source.table(), run.rows.key(row, state), epoch)
-                        : Set.of();
+        Set<ClaimId> claims = source.keys() > 0
+                        && run.hooks
+                                .judge()
+                                .judgesEpoch(
+                                        run.stack,
+                                        run.checks.keys(),
+                                        new ComparisonJudge.Comparison(source.at(), at),
+                                        epoch)
+                ? run.checks.ofRow(source.table(), run.rows.key(row, state), epoch)
+                : Set.of();
         Optional<Gap> flaw = state.row(row)
                 .map(LockedRow::stale)
                 .orElse(Optional.of(Gap.LOCK_LOST))
                 .or(() -> Optional.of(RowGaps.otherEquality(at)).filter(any -> !isByValue))
                 .or(() -> Optional.of(RowGaps.unknownEpoch(at)).filter(any -> claims.isEmpty()));
         if (flaw.isPresent()) {
-            run.goal.flaw(flaw.get());
+            run.hooks.flaws().flaw(flaw.get());
             return Optional.empty();
         }
         State equal = state.withRow(
                 row, each -> each.with(new LockedRow.Compared(at, mayBeNull)).with(new LockedRow.Awaits(claims)));
-        run.goal.compared(frame, test, source.table(), epoch, state);
+        run.hooks.comparisons().compared(frame, test, source.table(), epoch, state);
         return Optional.of(List.of(
-                RowTests.answer(hold(row, equal), true),
-                RowTests.answer(
-                        run.goal.missed(state.connectionOf(row), claims, RowTests.answer(state, false)), false)));
+                hold(row, equal).giving(true),
+                run.hooks
+                        .misses()
+                        .missed(state.connectionOf(row), claims, state.giving(false))
+                        .giving(false)));
     }
 
     /** Returns the state in which the compared claims are checked, if all tests of the row have passed. */
@@ -71,16 +79,15 @@ final class EpochComparisons {
                 .map(source.mapping()::isHeld)
                 .orElseGet(() -> excluded.containsAll(statuses.getOrDefault(row, Set.of()))
                         && excluded.stream().noneMatch(source.mapping()::isHeld));
-        if (claims.isEmpty() || !hasPassed || !source.hasOwnEpoch(known) || !run.goal.isJudged(run, source, known)) {
+        if (claims.isEmpty()
+                || !hasPassed
+                || !source.hasOwnEpoch(known)
+                || !run.hooks.judge().judgesCondition(run.stack, source, known)) {
             return state;
         }
-        return state.withRow(
-                        row,
-                        each -> each.without(LockedRow.Awaits.class::isInstance)
-                                .with(new LockedRow.Held(RowLock.OF_HELD_JOB)))
-                .update(
-                        state.connectionOf(row),
-                        each -> each.check(
-                                run.goal.countsClaims() ? ClaimId.union(claims, Set.of(ClaimId.CANDIDATES)) : claims));
+        State held = state.withRow(
+                row,
+                each -> each.without(LockedRow.Awaits.class::isInstance).with(new LockedRow.Held(RowLock.OF_HELD_JOB)));
+        return run.checks.hold(state.connectionOf(row), claims, held);
     }
 }

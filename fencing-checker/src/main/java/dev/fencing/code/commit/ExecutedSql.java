@@ -65,13 +65,13 @@ final class ExecutedSql {
 
     /** Looks up the value of a bind parameter. */
     interface Operands {
-        Optional<Bound> of(StatementRole.Bind parameter, SourceCalls.Invocation call, State state);
+        Optional<Bound> of(StatementRole.Bind parameter, Invocation call, State state);
     }
 
     /** The statements of one method, by the call that executes them. */
     private record Body(Map<Span, List<Sql>> executed, Map<Span, List<StatementRole>> uses, Set<Span> bound) {}
 
-    final DeclaredStatements declared;
+    private final DeclaredStatements declared;
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Declarations declarations;
@@ -91,6 +91,10 @@ final class ExecutedSql {
         this.summaries = summaries;
         this.declaredSql = declaredSql;
         this.declared = new DeclaredStatements(this, declaredSql);
+    }
+
+    DeclaredStatements declared() {
+        return declared;
     }
 
     /** Whether a call sends a statement, other than by a body of the application. */
@@ -362,7 +366,7 @@ final class ExecutedSql {
     }
 
     /** Whether one expression builds and executes a statement, and binds nothing but the properties of one object. */
-    private boolean isOnlySource(SourceCalls.Invocation call, SqlUse use, Expression object) {
+    private boolean isOnlySource(Invocation call, SqlUse use, Expression object) {
         TypedBody body = call.body();
         Span whole = call.span();
         return graph.isApplication(body.type(object).name())

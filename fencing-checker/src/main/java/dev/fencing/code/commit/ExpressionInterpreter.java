@@ -25,7 +25,7 @@ record ExpressionInterpreter(Interpreter run) {
     List<State.Result> evaluate(Frame frame, Expression code, State state) {
         Budget.spend(100);
         Optional<RowValue.AllOf> listed =
-                run.followsRows ? KnownValues.listed(run.model.graph, frame.body(), code) : Optional.empty();
+                run.followsRows ? KnownValues.listed(run.model.graph(), frame.body(), code) : Optional.empty();
         List<State.Result> results = listed.map(each -> List.of(state.giving(Tracked.INPUT.holding(each))))
                 .orElseGet(() -> run.failures.withHints(frame, code, value(frame, code, state)));
         // A closure is followed only into a call or a variable. From anywhere else, any code may run it.
@@ -33,7 +33,8 @@ record ExpressionInterpreter(Interpreter run) {
                 .map(each -> each.with(run.keys.ofValue(each.value())))
                 .map(each -> each.value().closure().isEmpty() || isFollowed(frame, code)
                         ? each
-                        : run.escape(frame, List.of(each.value()), each.state())
+                        : run.detached
+                                .escape(frame, List.of(each.value()), each.state())
                                 .giving(each.value().holding(null)))
                 .toList());
     }
@@ -92,7 +93,7 @@ record ExpressionInterpreter(Interpreter run) {
                     .named(Optional.of(Identity.fixed(frame.member().in().file().written(code.span()))))));
         } else if (code instanceof Expression.Name || code instanceof Expression.Select) {
             return name(frame, code, state).stream()
-                    .map(each -> run.model.buffers.isRead(frame.body(), code)
+                    .map(each -> run.model.buffers().isRead(frame.body(), code)
                             ? each.with(each.value().ofEarlierJob())
                             : each)
                     .toList();
@@ -113,7 +114,7 @@ record ExpressionInterpreter(Interpreter run) {
         } else if (code instanceof Expression.Conditional choice) {
             List<State.Result> tests = evaluate(frame, choice.condition(), state);
             return Stream.of(true, false)
-                    .flatMap(truth -> StatementInterpreter.where(tests, truth).stream()
+                    .flatMap(truth -> State.where(tests, truth).stream()
                             .flatMap(each ->
                                     evaluate(frame, truth ? choice.whenTrue() : choice.whenFalse(), each).stream()))
                     .toList();
@@ -123,8 +124,8 @@ record ExpressionInterpreter(Interpreter run) {
                 && Set.of("&&", "||").contains(test.operator())) {
             return shortCircuit(frame, test, state);
         } else if (code instanceof Expression.TooDeep) {
-            run.goal.giveUp(run.root(frame, code), Gap.TOO_NESTED);
-            return List.of(run.mayCommit(state, Gap.TOO_NESTED).giving(Tracked.UNKNOWN));
+            run.hooks.sites.giveUp(frame.root(code), Gap.TOO_NESTED);
+            return List.of(run.ends.mayCommit(state, Gap.TOO_NESTED).giving(Tracked.UNKNOWN));
         }
         List<Expression> parts = Trees.children(code).stream()
                 .filter(Expression.class::isInstance)
@@ -153,13 +154,15 @@ record ExpressionInterpreter(Interpreter run) {
                     .map(each -> each.giving(result))
                     .toList();
         } else if (code instanceof Expression.Operation operation) {
-            return run.tests
+            return run.tracker
+                    .tests()
                     .operation(frame, operation, parts, state)
                     .or(() ->
                             operator.matches("[=!]=") && parts.get(1).constant().equals(Constant.NULL)
-                                    ? RolledBackClaims.testsAbsence(parts.get(0), operator.equals("=="), state)
+                                    ? KnownValues.testsAbsence(parts.get(0), operator.equals("=="), state)
                                     : Optional.empty())
-                    .orElseGet(() -> List.of(computed(frame, code, parts, run.tests.usedOtherwise(parts, state))));
+                    .orElseGet(() -> List.of(
+                            computed(frame, code, parts, run.tracker.tests().usedOtherwise(parts, state))));
         }
         return List.of(computed(frame, code, parts, state));
     }
@@ -194,7 +197,7 @@ record ExpressionInterpreter(Interpreter run) {
             return List.of(run.assign(frame, local.get(), change.span(), result));
         }
         // Whoever reads the field may execute the statement.
-        value.handle().prepared().forEach(site -> run.goal.fail(site, Gap.UNFOLLOWED));
+        value.handle().prepared().forEach(site -> run.hooks.gaps.fail(site, Gap.UNFOLLOWED));
         Expression owner = target;
         while (frame.variable(owner).isEmpty()
                 && (owner instanceof Expression.Select || owner instanceof Expression.Element)) {
@@ -202,12 +205,13 @@ record ExpressionInterpreter(Interpreter run) {
         }
         State state = run.database.changeEntity(frame, change, old, List.of(old, value), result.state());
         // A row knows its own values, and a field of that name in another object does not get them.
-        State after = old.object() instanceof RowValue.Column && run.goal.needsStores()
-                ? state
-                : absorb(frame, owner, List.of(value), state);
+        State after =
+                old.object() instanceof RowValue.Column && run.tracker.stores().isPresent()
+                        ? state
+                        : absorb(frame, owner, List.of(value), state);
         return frame.body()
                 .field(target)
-                .map(field -> run.changes.store(frame, change, field, old, value, after))
+                .map(field -> run.tracker.changes().store(frame, change, field, old, value, after))
                 .orElse(List.of(after));
     }
 
@@ -259,12 +263,11 @@ record ExpressionInterpreter(Interpreter run) {
         if (pattern instanceof Expression.TypePattern outer
                 && outer.components().contains(part)) {
             String type = run.qualified(frame, outer.type().name());
-            field = run.model.keyFields.fields(type).stream()
+            field = run.model.keyFields().fields(type).stream()
                     .skip(outer.components().indexOf(part))
                     .findFirst();
         }
-        return run.identities.then(
-                whole, field.map(Identity.Step::of).orElse(new Identity.Step("", part.name(), false)));
+        return run.built.then(whole, field.map(Identity.Step::of).orElse(new Identity.Step("", part.name(), false)));
     }
 
     private List<State.Result> name(Frame frame, Expression name, State state) {
@@ -285,18 +288,19 @@ record ExpressionInterpreter(Interpreter run) {
                     .map(owner -> part(
                             frame,
                             name,
-                            types.named(select.target()).isPresent() && !run.model.types.holdsClaims(types.type(name))
+                            types.named(select.target()).isPresent()
+                                            && !run.model.types().holdsClaims(types.type(name))
                                     ? owner.with(Tracked.INPUT.named(Optional.of(Identity.SETTINGS)))
                                     : owner))
                     .toList();
         }
         StaticType type = types.type(name);
-        boolean holdsClaim = run.model.types.holdsClaims(type);
+        boolean holdsClaim = run.model.types().holdsClaims(type);
         Tracked self = frame.call().self();
         if (field.isPresent() && StatementApis.keepsConnection(type.name())) {
             // Other threads may commit on it, which only the proof of a lock has always ruled out.
             return List.of(state.giving(
-                    Tracked.on(run.goal.trustsWiring() ? ConnectionId.inField(field.get()) : ConnectionId.UNKNOWN)));
+                    Tracked.on(run.trustsWiring ? ConnectionId.inField(field.get()) : ConnectionId.UNKNOWN)));
         }
         // A field that can be replaced may hold another claim each time that it is read.
         boolean isOfSelf = holdsClaim
@@ -329,13 +333,13 @@ record ExpressionInterpreter(Interpreter run) {
         Tracked value = Tracked.from(List.of(whole))
                 .asExact(whole.exact())
                 .named(run.identities.part(frame, access, whole))
-                .asEpoch(whole.exact() && run.model.types.readsEpoch(frame.body(), access))
+                .asEpoch(whole.exact() && run.model.types().readsEpoch(frame.body(), access))
                 .with(whole.handle().onlyContext());
         return run.typed(
                 frame,
                 access.span(),
                 frame.body().type(access),
-                run.rows.read(frame, access, whole, owner.with(value)));
+                run.tracker.rows().read(frame, access, whole, owner.with(value)));
     }
 
     private List<State.Result> created(Frame frame, Expression.New created, State state) {
@@ -360,7 +364,8 @@ record ExpressionInterpreter(Interpreter run) {
                 })
                 .map(each -> isFunction
                         ? each
-                        : run.escape(frame, List.of(each.value()), each.state())
+                        : run.detached
+                                .escape(frame, List.of(each.value()), each.state())
                                 .giving(each.value().holding(null)))
                 .toList();
     }
@@ -387,7 +392,7 @@ record ExpressionInterpreter(Interpreter run) {
                     .filter(each -> each.value().mayBe(decisive))
                     .forEach(each -> results.add(
                             each.with(Tracked.from(List.of(each.value())).is(Constant.of(decisive)))));
-            states = State.merge(StatementInterpreter.where(values, !decisive));
+            states = State.merge(State.where(values, !decisive));
         }
         states.forEach(each -> results.add(each.giving(Tracked.UNKNOWN.is(Constant.of(!decisive)))));
         return results;

@@ -6,12 +6,10 @@ import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Exceptions;
-import java.lang.reflect.Executable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +23,11 @@ import java.util.stream.Stream;
 record Failures(Interpreter run) {
 
     /** Adds the exceptions of a library, with {@code failed} as the state after one that a database has caused. */
-    void ofLibrary(SourceCalls.Invocation call, State state, State failed) {
+    void ofLibrary(Invocation call, State state, State failed) {
         Frame frame = call.frame();
         String owner = call.owner();
-        boolean isStatement = run.model.sql.isStatement(frame.body(), call.call());
-        boolean isKnown = isKnown(run.model, call.body(), call.call());
+        boolean isStatement = run.model.sql().isStatement(frame.body(), call.call());
+        boolean isKnown = new LibraryExceptions(run.model).isKnown(call.body(), call.call());
         boolean mayRunOwnCode = !isKnown || isGivenObjects(call);
         frame.exits().raise(state, mayRunOwnCode ? Thrown.ANY_UNCHECKED : Thrown.OF_LIBRARY);
         if (isStatement) {
@@ -39,9 +37,9 @@ record Failures(Interpreter run) {
             frame.exits().raise(state, Thrown.anyOf(Exceptions.EXCEPTION));
         }
         if (frame.member().in().file().isKotlin()) {
-            if (run.model.kotlin.onlyComputes(call.body(), call.call())) {
+            if (run.model.kotlin().onlyComputes(call.body(), call.call())) {
                 return;
-            } else if (run.model.kotlin.isGivenCode(call.body(), call.call())) {
+            } else if (run.model.kotlin().isGivenCode(call.body(), call.call())) {
                 frame.exits().raise(state, Thrown.anyOf(Exceptions.EXCEPTION));
             }
         }
@@ -77,23 +75,6 @@ record Failures(Interpreter run) {
         return remaining;
     }
 
-    /** Whether a library's method may throw a checked exception into Kotlin code. */
-    static boolean mayThrowChecked(TransactionModel model, TypedBody body, Expression.Call call) {
-        String owner = body.owner(call);
-        return !model.kotlin.onlyComputes(body, call)
-                && (!isKnown(model, body, call)
-                        || model.kotlin.isGivenCode(body, call)
-                        || declaredBy(model, owner, call.name()).orElse(List.of()).stream()
-                                // Only the overload of orElseThrow that has a callback throws this.
-                                .anyMatch(each -> !call.arguments().isEmpty() || !each.equals(Exceptions.THROWABLE)));
-    }
-
-    private static boolean isKnown(TransactionModel model, TypedBody body, Expression.Call call) {
-        return model.sql.isStatement(body, call)
-                || PlainCalls.throwsOnlyItsOwn(body.owner(call))
-                || (call.name().equals(BodySyntax.CONSTRUCTOR) && model.module().isThrown(body.owner(call)));
-    }
-
     /** Adds the exceptions of the {@code close()} at the end of a {@code try}. */
     void ofClosing(Frame frame, String type, State state) {
         boolean isKnown = PlainCalls.throwsOnlyItsOwn(type);
@@ -118,7 +99,7 @@ record Failures(Interpreter run) {
     }
 
     /** A row mapper, a comparator or an entity is code of the application. Closures add their exceptions themselves. */
-    private static boolean isGivenObjects(SourceCalls.Invocation call) {
+    private static boolean isGivenObjects(Invocation call) {
         TypedBody body = call.body();
         return body.syntax()
                 .chain(call.call())
@@ -140,7 +121,7 @@ record Failures(Interpreter run) {
             return List.of();
         }
         ProgramIndex module = run.model.module();
-        Optional<List<String>> declared = declaredBy(run.model, owner, method);
+        Optional<List<String>> declared = new LibraryExceptions(run.model).declaredBy(owner, method);
         // The exception of a method such as orElseThrow is that of its callback.
         Predicate<String> isDeclared = type -> declared.orElse(List.of()).stream()
                 .filter(each -> mayRunOwnCode || !each.equals(Exceptions.THROWABLE))
@@ -150,49 +131,8 @@ record Failures(Interpreter run) {
                         || (!isKnown
                                 && (declared.isEmpty()
                                         || module.type(type).isEmpty()
-                                        || run.model.graph.isApplication(owner))))
+                                        || run.model.graph().isApplication(owner))))
                 .map(Thrown::anyOf)
                 .toList();
-    }
-
-    /** Returns the checked exceptions of all overloads, if the JDK or the class path has the method. */
-    private static Optional<List<String>> declaredBy(TransactionModel model, String owner, String method) {
-        ProgramIndex module = model.module();
-        return module.shared(Declared.class, owner + "." + method, () -> {
-                    List<List<String>> overloads = module.withSupertypes(owner).stream()
-                            .flatMap(type -> overloads(model, type, method))
-                            .toList();
-                    return new Declared(
-                            overloads.isEmpty()
-                                    ? Optional.empty()
-                                    : Optional.of(overloads.stream()
-                                            .flatMap(List::stream)
-                                            .distinct()
-                                            .filter(type -> !Thrown.anyOf(type).isUnchecked(module))
-                                            .toList()));
-                })
-                .types();
-    }
-
-    private record Declared(Optional<List<String>> types) {}
-
-    private static Stream<List<String>> overloads(TransactionModel model, String type, String method) {
-        Class<?> inJdk = Exceptions.inJdk(type);
-        if (inJdk != null) {
-            Stream<? extends Executable> all = method.equals(BodySyntax.CONSTRUCTOR)
-                    ? Stream.of(inJdk.getConstructors())
-                    : Stream.of(inJdk.getMethods())
-                            .filter(each -> each.getName().equals(method));
-            return all.map(each ->
-                    Stream.of(each.getExceptionTypes()).map(Class::getName).toList());
-        }
-        return model.module().signature(type).stream()
-                .flatMap(in -> in.type().methods().stream()
-                        .filter(each -> each.name().equals(method))
-                        .map(each -> new Member(in, each))
-                        // A library implements a repository's method, even if that is declared in Kotlin.
-                        .map(each -> each.method().thrown().isEmpty() && model.sql.declared.isDeclaration(each)
-                                ? List.<String>of()
-                                : model.checkedIn(each)));
     }
 }

@@ -76,6 +76,11 @@ record Frame(Call call, int context, Scope scope, List<String> checked, Exits ex
         return call.body().syntax();
     }
 
+    /** Returns the expression of the first method through which some code is reached. */
+    Span root(Expression code) {
+        return call.root().orElse(code.span());
+    }
+
     Frame with(Scope other) {
         return new Frame(call, context, other, checked, exits);
     }

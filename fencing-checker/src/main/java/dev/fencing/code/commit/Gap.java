@@ -54,9 +54,6 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
             "the way from the claim check to the write could not be followed",
             "Check the claim and write in one short method, without recursion, and execute the statement where it is built.");
 
-    static final Gap TOO_DEEP = new Gap(
-            "the proof of its transaction has exceeded the limit of " + Interpreter.MAX_DEPTH + " levels of calls",
-            "Begin the transaction nearer to the claim check and the writes.");
     static final Gap TOO_NESTED = new Gap(
             "the proof of its transaction has exceeded the limit on nested expressions",
             "Split the expression with local variables.");
@@ -147,10 +144,10 @@ public record Gap(String problem, String fix, Optional<Position> exit) {
                 "Check the claim before the write, and leave if that finds no row.");
     }
 
-    static Gap commitsOn(String code, Thrown thrown, Optional<Position> exit) {
-        String type = Names.simple(thrown.type());
+    static Gap commitsOn(String code, String thrown, Optional<Position> exit) {
+        String type = Names.simple(thrown);
         return new Gap(
-                code + " may commit on " + (thrown.type().equals(Exceptions.EXCEPTION) ? "a checked exception" : type)
+                code + " may commit on " + (thrown.equals(Exceptions.EXCEPTION) ? "a checked exception" : type)
                         + where(" from ", exit) + ", before a claim check has succeeded",
                 "Check the claim before the write. Or roll back on every exception: use rollbackFor = Exception.class, and no noRollbackFor.",
                 exit);

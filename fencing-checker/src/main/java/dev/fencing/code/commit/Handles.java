@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 record Handles(Interpreter run) {
 
     /** Returns the database object that a call's result is made from: its receiver, or what a wrapper is given. */
-    Tracked.Handle ofResult(SourceCalls.Invocation call, StaticType type) {
+    Tracked.Handle ofResult(Invocation call, StaticType type) {
         Set<Site> own = call.sites().stream()
                 .filter(site -> !run.model.changesEntity(call.body(), call.call(), site))
                 .collect(Collectors.toSet());
@@ -37,29 +37,29 @@ record Handles(Interpreter run) {
     }
 
     /** Code that is not followed may commit on a connection that it is given. */
-    State handOver(SourceCalls.Invocation call, State before) {
-        run.goal.handedOver(call);
-        State state = run.changes.handedOver(call, before);
+    State handOver(Invocation call, State before) {
+        run.hooks.skippedCalls.handedOver(call);
+        State state = run.tracker.changes().handedOver(call, before);
         boolean isGiven = call.positions()
                 .anyMatch(i -> !List.of(ConnectionId.NONE, call.receiver().connection())
                                 .contains(call.arguments().get(i).connection())
                         && !StatementApis.isPartOfStatement(
                                 call.body().type(call.call().arguments().get(i)).name()));
-        return isGiven && !wraps(call) && run.goal.followsDatabase()
-                ? run.mayCommit(
+        return isGiven && !wraps(call) && run.followsDatabase
+                ? run.ends.mayCommit(
                         state,
                         Gap.mayCommit(call.name() + "() in " + call.frame().name()))
                 : state;
     }
 
-    private static ConnectionId connectionOfResult(SourceCalls.Invocation call, StaticType type, ConnectionId given) {
+    private static ConnectionId connectionOfResult(Invocation call, StaticType type, ConnectionId given) {
         if (given.isNone() || !call.targets().isEmpty()) {
             return ConnectionId.NONE;
         }
         return !wraps(call) && StatementApis.leadsToPool(call.name(), type.name()) ? ConnectionId.UNKNOWN : given;
     }
 
-    private static boolean wraps(SourceCalls.Invocation call) {
+    private static boolean wraps(Invocation call) {
         return !call.arguments().isEmpty() && ConnectionWrappers.wraps(call.owner(), call.name());
     }
 }

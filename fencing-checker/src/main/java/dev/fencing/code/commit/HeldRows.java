@@ -45,13 +45,15 @@ public final class HeldRows {
 
     private record Assumption(Member method, Set<ClaimKeys.Pairing> pairings) {}
 
+    private final Prover prover;
     private final TransactionModel model;
     private final Map<Assumption, Boolean> passed = new HashMap<>();
     private final Map<List<Object>, RowLock> statements = new HashMap<>();
     private final Map<Member, Map<Span, Outcome<RowStatement>>> entities = new HashMap<>();
 
-    public HeldRows(TransactionModel model) {
-        this.model = model;
+    HeldRows(Prover prover) {
+        this.prover = prover;
+        this.model = prover.model();
     }
 
     /** Answers for a statement that some calls of a method execute, or that a library runs for the method. */
@@ -101,7 +103,7 @@ public final class HeldRows {
                                         .distinct()
                                         .toList(),
                                 gap.map(each -> each.equals(Gap.NO_CHECK)
-                                        ? RowGaps.unlocked(model.jobLoads.firstIn(member))
+                                        ? RowGaps.unlocked(model.jobLoads().firstIn(member))
                                         : each)));
             }
             entities.put(member, all);
@@ -137,7 +139,7 @@ public final class HeldRows {
      * open.
      */
     private Set<Member> chainOf(Member member) {
-        Set<Member> onThread = model.jobLoads.onThread(member);
+        Set<Member> onThread = model.jobLoads().onThread(member);
         return Stream.concat(
                         onThread.stream(),
                         onThread.stream()
@@ -158,14 +160,15 @@ public final class HeldRows {
                 .toList();
         Set<Member> aboveAny = model.links()
                 .above(around.stream()
-                        .filter(each -> model.advice(each).transaction().isPresent()));
+                        .filter(each ->
+                                model.spring().advice(each).transaction().isPresent()));
         Set<Member> aboveLock = model.links().above(around.stream().filter(locks));
         // Without Spring, any helper may have begun the transaction.
         return root -> aboveLock.contains(root) || (!aboveAny.contains(root) && locks.test(root));
     }
 
     private <T extends RowProof> T run(T proof, Member root) {
-        Interpreter.run(model, proof, root, model.passage(root));
+        prover.run(proof, root, model.spring().passage(root));
         return proof;
     }
 
@@ -193,8 +196,8 @@ public final class HeldRows {
             gaps.putIfAbsent(next.hasBody() && model.mayBegin(next), gap.orElse(Gap.NO_CHECK));
             if (links.to(next).isEmpty()
                     || !links.to(next).stream().map(Links.Link::caller).allMatch(chain::contains)
-                    || EntryPoints.of(model.graph).mayHaveUnseenCaller(next)
-                    || (next.hasBody() && EntryPoints.of(model.graph).of(next).isPresent())) {
+                    || EntryPoints.of(model.graph()).mayHaveUnseenCaller(next)
+                    || (next.hasBody() && EntryPoints.of(model.graph()).of(next).isPresent())) {
                 all.clear();
                 break;
             }
@@ -208,16 +211,16 @@ public final class HeldRows {
 
     /** Whether a method shows no more than its callee, to which it only passes its own parameters. */
     private boolean onlyForwards(Member method) {
-        TypedBody body = model.graph.body(method);
+        TypedBody body = model.graph().body(method);
         List<Expression.Call> calls = body.syntax().calls();
         return calls.size() == 1
                 && !model.mayBegin(method)
                 && !model.claims(method)
                 && calls.get(0).arguments().stream()
-                        .allMatch(each -> model.graph.parameter(new Mention(method, each)) >= 0)
+                        .allMatch(each -> model.graph().parameter(new Mention(method, each)) >= 0)
                 && body.targets(calls.get(0)).stream()
                         .allMatch(each -> each.hasBody()
-                                && model.passage(each) != Passage.UNKNOWN
+                                && model.spring().passage(each) != Passage.UNKNOWN
                                 && model.links().to(each).size() == 1
                                 && model.callee(each)
                                         .epochs()
@@ -237,7 +240,7 @@ public final class HeldRows {
                     pairings.stream()
                                     .allMatch(each -> each.key().path().size()
                                                     + each.epoch().path().size()
-                                            < Interpreter.MAX_DEPTH)
+                                            < CallStack.MAX_DEPTH)
                             && areShownByCallers(method, pairings));
         }
         return passed.getOrDefault(key, true);
@@ -249,7 +252,8 @@ public final class HeldRows {
                 .distinct()
                 .filter(caller -> caller.hasBody() && !caller.isCompiled())
                 .allMatch(caller -> {
-                    CallOperands calls = new CallOperands(model, callee -> callee.equals(method) ? pairings : Set.of());
+                    CallOperands calls =
+                            new CallOperands(prover, callee -> callee.equals(method) ? pairings : Set.of());
                     calls.run(caller);
                     return calls.keepsPairings() && arePassed(caller, calls.pairings());
                 });

@@ -5,31 +5,31 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /** Gives the values of one run their {@linkplain Identity identities}. */
 final class Identities {
 
-    private final Interpreter run;
+    private final TransactionModel model;
+    private final CallStack stack;
+    private final BuiltObjects built;
+    private final ClaimKeys keys;
 
-    /** The fields of the objects that the code has built around an epoch, by the origin of each object. */
-    private final Map<Integer, Map<Identity.Step, Identity>> built = new HashMap<>();
-
-    Identities(Interpreter run) {
-        this.run = run;
+    Identities(TransactionModel model, CallStack stack, BuiltObjects built, ClaimKeys keys) {
+        this.model = model;
+        this.stack = stack;
+        this.built = built;
+        this.keys = keys;
     }
 
     /** Names a value that is put in a variable, unless it has a name. */
     State.Result named(Frame frame, Span at, State.Result result) {
-        return result.value().identity().isPresent() ? result : renewed(Identity.at(run.place(frame, at)), result);
+        return result.value().identity().isPresent() ? result : renewed(Identity.at(stack.place(frame, at)), result);
     }
 
     /** Names a value that is taken from a container. An optional stands for its only element. */
@@ -37,23 +37,17 @@ final class Identities {
         if (ClaimTypes.isOptional(container) || whole.identity().isEmpty()) {
             return result.with(result.value().named(whole.identity()));
         }
-        Identity element = whole.identity().get().elementAt(run.place(frame, at));
-        return run.keys.ofElement(element, renewed(element, result));
+        Identity element = whole.identity().get().elementAt(stack.place(frame, at));
+        return keys.ofElement(element, renewed(element, result));
     }
 
     /** Returns the name of a field, or of the result of a method without arguments. */
     Optional<Identity> part(Frame frame, Expression access, Tracked whole) {
-        return whole.identity().map(each -> then(each, step(frame.body(), access)));
-    }
-
-    Identity then(Identity whole, Identity.Step step) {
-        Map<Identity.Step, Identity> fields =
-                whole.path().isEmpty() ? built.getOrDefault(whole.origin(), Map.of()) : Map.of();
-        return fields.getOrDefault(step, whole.then(step));
+        return whole.identity().map(each -> built.then(each, step(frame.body(), access)));
     }
 
     /** Names the result of a method whose body is not followed. */
-    State.Result ofCall(SourceCalls.Invocation call, StaticType type, boolean isStatic, State.Result result) {
+    State.Result ofCall(Invocation call, StaticType type, boolean isStatic, State.Result result) {
         Tracked value = result.value();
         if (PlainCalls.takesFallback(call.name()) && call.arguments().isEmpty()) {
             // Without a class path, only the name of the method shows that its receiver is an optional.
@@ -82,45 +76,36 @@ final class Identities {
     }
 
     /** An entity that is loaded by its id has that id. */
-    State.Result loaded(SourceCalls.Invocation call, State.Result result) {
+    State.Result loaded(Invocation call, State.Result result) {
         if (!ManagedEntities.findsById(call.name()) || call.arguments().isEmpty()) {
             return result;
         }
-        int place = run.place(call.frame(), call.span());
+        int place = stack.place(call.frame(), call.span());
         Tracked id = call.arguments().get(Math.min(1, call.arguments().size() - 1));
-        run.model.keyFields.fields(call.type().content().name()).stream()
+        model.keyFields().fields(call.type().content().name()).stream()
                 .filter(each -> Trees.hasAnnotation(each.field().annotations(), "Id"))
-                .forEach(field -> fill(place, field, id));
+                .forEach(field -> built.fill(place, field, id));
         return renewed(Identity.at(place), result);
     }
 
-    private void fill(int place, KnownField field, Tracked value) {
-        Identity unknown = Identity.at(-place);
-        built.computeIfAbsent(place, key -> new HashMap<>())
-                .merge(
-                        Identity.Step.of(field),
-                        value.identity().orElse(unknown),
-                        (one, other) -> one.equals(other) ? one : unknown);
-    }
-
-    private static boolean hasOtherValue(SourceCalls.Invocation call) {
+    private static boolean hasOtherValue(Invocation call) {
         return call.arguments().stream().anyMatch(each -> !each.constant().equals(Constant.NULL));
     }
 
     /** A method that returns the type of its argument computes another value of it. */
-    private static boolean converts(SourceCalls.Invocation call, StaticType type) {
+    private static boolean converts(Invocation call, StaticType type) {
         return !PlainCalls.computes(call.owner())
                 && (call.targets().isEmpty()
                         || call.call().arguments().stream()
                                 .noneMatch(each -> call.body().type(each).name().equals(type.name())));
     }
 
-    private State.Result constructed(SourceCalls.Invocation call, String type, State.Result result) {
+    private State.Result constructed(Invocation call, String type, State.Result result) {
         Frame frame = call.frame();
-        int place = run.place(frame, call.span());
-        run.model.keyFields.filledBy(frame.body(), call.call(), type).forEach((position, field) -> {
+        int place = stack.place(frame, call.span());
+        model.keyFields().filledBy(frame.body(), call.call(), type).forEach((position, field) -> {
             if (position < call.arguments().size()) {
-                fill(place, field, call.arguments().get(position));
+                built.fill(place, field, call.arguments().get(position));
             }
         });
         return renewed(Identity.at(place), result);
@@ -129,11 +114,8 @@ final class Identities {
     private State.Result renewed(Identity identity, State.Result result) {
         int place = identity.origin();
         // The objects that were built from the previous value lose their names with it.
-        State state = result.state()
-                .unnamed(each -> each.dependsOn(place)
-                        || built.getOrDefault(each.origin(), Map.of()).values().stream()
-                                .anyMatch(field -> field.dependsOn(place)));
-        return run.keys.withoutClaimsOf(place, state).giving(result.value().named(Optional.of(identity)));
+        State state = result.state().unnamed(each -> built.dependsOn(each, place));
+        return keys.withoutClaimsOf(place, state).giving(result.value().named(Optional.of(identity)));
     }
 
     private Identity.Step step(TypedBody body, Expression access) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Runs the callbacks that a library calls before it returns, and whose exceptions it lets out. */
 record InPlaceCallbacks(Interpreter run) {
 
-    Optional<List<State.Result>> call(SourceCalls.Invocation call, State state) {
+    Optional<List<State.Result>> call(Invocation call, State state) {
         List<Closure> closures = call.closures().toList();
         if (closures.isEmpty() || !runsInPlace(call)) {
             return Optional.empty();
@@ -37,7 +37,7 @@ record InPlaceCallbacks(Interpreter run) {
     }
 
     /** Runs the callbacks of an optional, a collection, or a sequential stream that is used up where it is built. */
-    private List<State.Result> forElements(SourceCalls.Invocation call, List<Closure> closures, State entry) {
+    private List<State.Result> forElements(Invocation call, List<Closure> closures, State entry) {
         Frame frame = call.frame();
         Tracked rows = call.receiver();
         boolean isEmpty = rows.constant().equals(Constant.NO_ROWS);
@@ -127,7 +127,7 @@ record InPlaceCallbacks(Interpreter run) {
                 : state;
     }
 
-    boolean runsInPlace(SourceCalls.Invocation call) {
+    boolean runsInPlace(Invocation call) {
         BodySyntax syntax = call.frame().syntax();
 
         // Without a class path, the stream of a list, and its first element, may have the type of that list.

@@ -1,10 +1,6 @@
 package dev.fencing.code.commit;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Passage;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.LocalVariable;
@@ -14,17 +10,11 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,177 +28,81 @@ import java.util.stream.Stream;
  */
 final class Interpreter {
 
-    static final int MAX_DEPTH = 40;
-
+    final Prover prover;
     final TransactionModel model;
     final Goal goal;
-    final Member first;
+    final Hooks hooks;
+
     final StatementInterpreter statements = new StatementInterpreter(this);
     final ExpressionInterpreter expressions = new ExpressionInterpreter(this);
     final SourceCalls calls = new SourceCalls(this);
+    final CalleeSelection callees = new CalleeSelection(this);
     final LibraryCalls libraries = new LibraryCalls(this);
     final DatabaseCalls database = new DatabaseCalls(this);
     final Handles handles = new Handles(this);
     final ConnectionCalls connections = new ConnectionCalls(this);
     final Failures failures = new Failures(this);
-    final Identities identities = new Identities(this);
-    final ClaimKeys keys = new ClaimKeys(this);
-    final OwnClaims ownClaims = new OwnClaims(this);
     final Boundaries boundaries = new Boundaries(this);
-    final Rows rows = new Rows(this);
-    final RowQueries queries = new RowQueries(this);
-    final RowTests tests = new RowTests(this);
-    final EpochComparisons comparisons = new EpochComparisons(this);
-    final RowChanges changes = new RowChanges(this);
-    final LoadedJobs loaded = new LoadedJobs(this);
+    final TransactionEnds ends = new TransactionEnds(this);
+    final DetachedCode detached = new DetachedCode(this);
+
+    final CallStack stack;
+    final BuiltObjects built = new BuiltObjects();
+    final ClaimKeys keys;
+    final Identities identities;
+    final CheckedClaims checks;
+    final OwnClaims ownClaims;
+    final RowTracker tracker;
+
+    /** Whether the callees that use the database are followed, and not only those that give claims. */
+    final boolean followsDatabase;
+
     final boolean followsRows;
+    final boolean trustsWiring;
 
     /** Counts the calls of methods that use the database and were not followed. */
     int skippedCallees;
 
-    private final Map<List<Object>, Integer> places = new HashMap<>();
-    private final List<Member> active = new ArrayList<>();
-
-    private Interpreter(TransactionModel model, Goal goal, Member first) {
-        this.model = model;
+    Interpreter(Prover prover, Goal goal, Hooks hooks, Member first) {
+        this.prover = prover;
+        this.model = prover.model();
         this.goal = goal;
-        this.first = first;
-        this.followsRows = goal.followsRows(model, first);
+        this.hooks = hooks;
+        this.followsDatabase = !(goal instanceof OperandGoal);
+        this.followsRows = goal instanceof RowListener
+                || (followsDatabase && model.effects().reachesJavaCheck(first));
+        this.trustsWiring = hooks.sites.trustsWiring();
+        this.stack = new CallStack(model, first);
+        this.keys = new ClaimKeys(model, built, hooks.pairings);
+        this.identities = new Identities(model, stack, built, keys);
+        this.checks = new CheckedClaims(model, built, keys, hooks.flaws, hooks.sites.countsClaims());
+        this.ownClaims = new OwnClaims(model, stack, hooks.sites.countsClaims());
+        this.tracker = new RowTracker(stack, checks, hooks.rows, followsRows);
     }
 
-    /** Runs a method with unknown arguments, and returns whether that finished within its budget. */
-    static boolean run(TransactionModel model, Goal goal, Member member, Passage proxied) {
-        boolean isComplete = new Budget().attempt(() -> {
-            Interpreter interpreter = new Interpreter(model, goal, member);
-            int known;
-            do {
-                known = interpreter.learnt();
-                goal.restart();
-                interpreter.run(proxied);
-            } while (interpreter.learnt() > known);
-        });
-        if (!isComplete) {
-            goal.giveUp(member.method().span(), Gap.TOO_LONG);
-        }
-        return isComplete;
+    /** Runs the first method, and runs it again for as long as it learns something that its earlier code needed. */
+    void run(Passage proxied) {
+        int known;
+        do {
+            known = learnt();
+            hooks.rows.judge().restart();
+            new FirstMethod(this, stack.first()).interpret(proxied);
+        } while (learnt() > known);
     }
 
     private int learnt() {
-        return keys.knownBatches() + comparisons.knownTests();
-    }
-
-    private void run(Passage proxied) {
-        TypedBody body = model.graph.body(first);
-        Frame frame = new Frame(
-                new Frame.Call(body, 0, Tracked.INPUT, Optional.empty(), Set.of(), List.of()),
-                0,
-                Frame.Scope.START,
-                List.of(),
-                new Exits());
-        Span whole = first.method().span();
-        boolean isClaim = model.types.of(StaticType.of(first.className())) == ClaimTypes.Count.ONE;
-        Tracked self = isClaim
-                ? keys.parameter(
-                        TypedBody.RECEIVER, place(frame, whole), Tracked.INPUT.with(Set.of(new ClaimId(0, false))))
-                : Tracked.INPUT;
-        List<Tracked> arguments = new ArrayList<>();
-        for (Parameter parameter : first.method().parameters()) {
-            arguments.add(keys.parameter(
-                    arguments.size(), place(frame, parameter.span()), input(frame, parameter, arguments.size())));
-        }
-        shareClaim(body, arguments);
-        List<State.Result> ends = boundaries.enter(
-                frame,
-                first,
-                whole,
-                proxied,
-                self,
-                State.START,
-                (inner, object, state) -> method(
-                        inner,
-                        new Frame.Call(body, place(frame, whole), object, Optional.empty(), Set.of(), List.of()),
-                        arguments,
-                        state));
-        goal.returned(ends);
-        Stream.concat(
-                        ends.stream().map(State.Result::state),
-                        frame.exits().all().stream().map(Exits.Exit::state))
-                .forEach(state -> mayCommit(state, Gap.mayCommit("the caller of " + frame.name())));
-    }
-
-    private Tracked input(Frame frame, Parameter parameter, int position) {
-        StaticType type = frame.body().typeOf(parameter);
-        int place = place(frame, parameter.span());
-        if (model.callee(first).epochs().contains(position)) {
-            return Tracked.INPUT
-                    .with(Set.of(new ClaimId(place, type.isContainer())))
-                    .asEpoch(true);
-        }
-        if (!model.types.holdsClaims(type) && !StatementApis.keepsConnection(type.name()) && !goal.trustsWiring()) {
-            return model.earlierValues.of(first, position);
-        }
-        return StatementApis.keepsConnection(type.name())
-                ? Tracked.on(ConnectionId.ofSession(place))
-                : typed(frame, parameter.span(), type, State.START.giving(Tracked.INPUT))
-                        .value();
-    }
-
-    /**
-     * A job's row that is passed beside its epoch is one claim with it. {@link CallOperands} finds a caller that passes
-     * two.
-     */
-    private void shareClaim(TypedBody body, List<Tracked> arguments) {
-        List<Tracked> epochs = arguments.stream().filter(Tracked::epoch).toList();
-        List<Integer> others = IntStream.range(0, arguments.size())
-                .filter(i ->
-                        !arguments.get(i).epoch() && !arguments.get(i).claims().isEmpty())
-                .boxed()
-                .toList();
-        if (epochs.size() == 1 && others.size() == 1) {
-            int position = others.get(0);
-            String type = body.typeOf(first.method().parameters().get(position)).name();
-            if (EpochTypes.of(model.module()).isRow(type)) {
-                arguments.set(
-                        position, arguments.get(position).with(epochs.get(0).claims()));
-            }
-        }
-    }
-
-    /** Numbers a place in the code, separately for each chain of calls that leads there. */
-    int place(Frame frame, Span at) {
-        return places.computeIfAbsent(List.of(frame.context(), at), key -> places.size() + 1);
-    }
-
-    /** The same for one of several things at that place, such as the methods that a call may run. */
-    int place(Frame frame, Span at, Object target) {
-        return places.computeIfAbsent(List.of(frame.context(), at, target), key -> places.size() + 1);
-    }
-
-    Span root(Frame frame, Expression code) {
-        return frame.call().root().orElse(code.span());
+        return keys.knownBatches() + tracker.comparisons().knownTests();
     }
 
     String qualified(Frame frame, String type) {
         return model.module().qualified(type, frame.member().in());
     }
 
-    /** Returns why one more call of a method is not followed. A helper may be nested in its own callback. */
-    Optional<Gap> limitFor(Member member) {
-        return active.size() > MAX_DEPTH
-                ? Optional.of(Gap.TOO_DEEP)
-                : Optional.of(Gap.UNFOLLOWED).filter(any -> Collections.frequency(active, member) > 1);
-    }
-
-    /** Returns the methods that are running, outermost first. */
-    List<Member> active() {
-        return active;
-    }
-
     List<State.Result> method(Frame caller, Frame.Call call, List<Tracked> arguments, State state) {
         Member member = call.body().member();
         Frame frame = new Frame(call, call.id(), caller.scope(), model.checkedIn(member), new Exits());
-        active.add(member);
-        List<State.Result> results = model.longCalls.run(
+        stack.enter(member);
+        List<State.Result> results = prover.longCalls.run(
                 goal,
                 call,
                 arguments,
@@ -219,21 +113,24 @@ final class Interpreter {
                         member.method().body().orElseThrow(),
                         arguments,
                         state));
-        active.remove(active.size() - 1);
+        stack.leave();
         frame.exits()
                 .all()
                 .forEach(exit -> caller.exits().add(exit.in(exit.state().leave(call.id()))));
-        return new ClaimedRows(this)
-                .returned(member, results).stream()
-                        .map(each -> each.state().leave(call.id()).giving(each.value()))
-                        .toList();
+        return tracker.stores().map(each -> each.claimedRows().returned(member, results)).orElse(results).stream()
+                .map(each -> each.state().leave(call.id()).giving(each.value()))
+                .toList();
     }
 
     /** Runs a closure on the thread and in the transaction of the code that calls it. */
     List<State.Result> closure(Frame caller, Closure closure, List<Tracked> arguments, State state) {
         Frame home = closure.definedIn();
         Frame frame = new Frame(
-                        home.call(), place(caller, closure.code().span()), caller.scope(), home.checked(), new Exits())
+                        home.call(),
+                        stack.place(caller, closure.code().span()),
+                        caller.scope(),
+                        home.checked(),
+                        new Exits())
                 .catching(caller.checked());
         List<State.Result> results = new ArrayList<>();
         if (closure.code() instanceof Expression.Lambda lambda) {
@@ -260,7 +157,7 @@ final class Interpreter {
                     ? Tracked.from(parameter.many() ? rest : arguments)
                     : rest.get(0);
             if (parameter.many() || frame.syntax().isReassigned(parameter)) {
-                state = escape(frame, parameter.many() ? rest : List.of(value), state);
+                state = detached.escape(frame, parameter.many() ? rest : List.of(value), state);
                 value = value.closure().isPresent() ? value.holding(null) : value;
             }
             state = assign(frame, frame.syntax().declaredBy(parameter), parameter.span(), state.giving(value));
@@ -279,99 +176,9 @@ final class Interpreter {
         return named.state().with(frame.slot(variable), named.value());
     }
 
-    /** Runs the closures among some values as code whose time and thread are unknown. */
-    State escape(Frame frame, List<Tracked> values, State before) {
-        State state = before;
-        for (Closure closure :
-                values.stream().flatMap(each -> each.closure().stream()).toList()) {
-            List<Tracked> given = Collections.nCopies(Math.max(1, closure.parameters()), Tracked.from(values));
-            state = detached(
-                    frame, closure.code().span(), state, true, (inner, start) -> closure(inner, closure, given, start));
-        }
-        return state;
-    }
-
-    /**
-     * Runs code that may run now, later or on another thread. It cannot rely on the open transactions, but it may end
-     * them. {@code maySwallow} is set if whoever runs it may catch its exceptions.
-     */
-    State detached(
-            Frame frame, Span at, State state, boolean maySwallow, BiFunction<Frame, State, List<State.Result>> code) {
-        ConnectionId thread = ConnectionId.ofThread(place(frame, at));
-        Frame inner = frame.with(new Frame.Scope(
-                        thread, thread, ConnectionId.NONE, frame.scope().element(), Optional.of(Gap.CALLBACK)))
-                .nested();
-        State start = new State(
-                state.values(),
-                Map.of(ConnectionId.CALLER, Transaction.begin(false).check(Set.of(ClaimId.OF_CALLER))),
-                (state.isInTransaction() && !maySwallow
-                                ? state.unmarked(Mark.IgnoresCaller.class::isInstance)
-                                : state.marked(new Mark.IgnoresCaller()))
-                        .marks(),
-                state.position());
-        List<State> ends = new ArrayList<>();
-        int loads = loaded.count();
-        int skipped = skippedCallees;
-        code.apply(inner, start).forEach(each -> ends.add(each.state()));
-        Predicate<State> isDisturbed = end ->
-                end.on(ConnectionId.CALLER).filter(probe -> !probe.failed()).isEmpty();
-        boolean mayHaveFailed = maySwallow && skippedCallees > skipped;
-        boolean disturbs = mayHaveFailed
-                || ends.stream().anyMatch(isDisturbed)
-                || (maySwallow
-                        && inner.exits().all().stream().map(Exits.Exit::state).anyMatch(isDisturbed));
-        inner.exits().all().forEach(exit -> ends.add(exit.state()));
-        ends.forEach(each -> mayCommit(each, Gap.CALLBACK));
-        // The containers that it has filled now depend on its claims.
-        State after = loaded.count() > loads ? loaded.add(frame, at, Mark.Loaded.How.POSSIBLY, state) : state;
-        for (State end : ends) {
-            after = after.absorb(end);
-        }
-        State result = disturbs ? mayCommit(after, Gap.mayCommit("a callback in " + frame.name())) : after;
-        inner.exits()
-                .all()
-                .forEach(exit -> frame.exits()
-                        .add(exit.in(
-                                isDisturbed.test(exit.state()) ? result.updateAll(Transaction::restarted) : result)));
-        return result;
-    }
-
-    /** Returns the state after something that may have committed any of the open transactions. */
-    State mayCommit(State state, Gap fault) {
-        state.transactions()
-                .values()
-                .forEach(each -> each.unchecked().forEach(write -> goal.fail(write.site(), fault)));
-        state.transactions().values().forEach(rows::commit);
-        return state.updateAll(Transaction::restarted);
-    }
-
-    /** Ends the transaction of a connection with a commit. */
-    State commit(State state, ConnectionId connection, Gap fault) {
-        return commit(state, connection, () -> fault);
-    }
-
-    State commit(State state, ConnectionId connection, Supplier<Gap> fault) {
-        state.on(connection)
-                .filter(each -> !each.rollbackOnly())
-                .ifPresent(each ->
-                        each.unchecked().forEach(write -> goal.fail(write.site(), fault(each, write, fault.get()))));
-        state.on(connection).filter(each -> !each.rollbackOnly()).ifPresent(rows::commit);
-        return state.on(connection).filter(Transaction::rollbackOnly).isPresent()
-                ? state.rolledBack(connection)
-                : state.with(connection, Optional.empty());
-    }
-
-    private static Gap fault(Transaction transaction, Transaction.Pending write, Gap otherwise) {
-        if (write.unchecked().contains(ClaimId.CANDIDATES)
-                && !transaction.held().isEmpty()) {
-            return Gap.NOT_WON;
-        }
-        return !transaction.held().isEmpty() ? Gap.OTHER_JOB : write.needsLock() ? Gap.LOCK_LOST : otherwise;
-    }
-
     /** Gives a value a claim of its own if its type holds one, and it is not that of the values that it comes from. */
     State.Result typed(Frame frame, Span at, StaticType type, State.Result result) {
-        ClaimTypes.Count count = model.types.of(type);
+        ClaimTypes.Count count = model.types().of(type);
         Tracked value = result.value();
         boolean isNew = switch (count) {
             case NONE -> false;
@@ -385,7 +192,7 @@ final class Interpreter {
     }
 
     State.Result fresh(Frame frame, Span at, boolean many, State.Result result) {
-        ClaimId claim = new ClaimId(place(frame, at), many);
+        ClaimId claim = new ClaimId(stack.place(frame, at), many);
         keys.taken(claim, result.value().claims());
         return identities.named(
                 frame,
@@ -405,7 +212,7 @@ final class Interpreter {
                 slot -> variables.contains(slot)
                         || (slot.name().isEmpty()
                                 && code.contains(slot.at())
-                                && !model.sql.isBound(frame.member(), slot.at())));
+                                && !model.sql().isBound(frame.member(), slot.at())));
     }
 
     /** Repeats some code any number of times, and returns the states before each further round. */

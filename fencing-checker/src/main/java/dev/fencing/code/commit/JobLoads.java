@@ -40,7 +40,7 @@ final class JobLoads {
 
     boolean isOfJpa(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
-        return model.sql.declared.isRepository(owner) || ManagedEntities.isOfJpa(owner);
+        return model.sql().declared().isRepository(owner) || ManagedEntities.isOfJpa(owner);
     }
 
     /** Whether a call of a library may load a job, or an entity through which one can be loaded. */
@@ -60,7 +60,7 @@ final class JobLoads {
         return new Repositories(model.module())
                 .entity(StaticType.of(body.owner(call)))
                 .map(each -> leadsToJob(each.name()) || leadsToJob(result.name()))
-                .orElseGet(() -> model.sql.isStatement(body, call));
+                .orElseGet(() -> model.sql().isStatement(body, call));
     }
 
     private boolean leadsToJob(String type) {
@@ -69,24 +69,24 @@ final class JobLoads {
                 type,
                 key -> Worklist.closure(
                                 List.of(type),
-                                next -> model.graph
+                                next -> model.graph()
                                         .withSubtypes(next)
-                                        .flatMap(model.graph::applicationTypes)
+                                        .flatMap(model.graph()::applicationTypes)
                                         .flatMap(ProgramIndex.Known::fields)
                                         .map(field ->
                                                 Attribute.of(module, field).target())
-                                        .filter(model.graph::isApplication))
+                                        .filter(model.graph()::isApplication))
                         .stream()
-                        .anyMatch(each -> model.sql.jobTableOf(each).isPresent()));
+                        .anyMatch(each -> model.sql().jobTableOf(each).isPresent()));
     }
 
     /** Returns the first call in a method that gives it a job's entity. */
     Optional<Position> firstIn(Member member) {
-        TypedBody body = model.graph.body(member);
+        TypedBody body = model.graph().body(member);
         return body.syntax().calls().stream()
                 .filter(call -> loads(body, call)
-                        && !model.sql.savesJob(body, call)
-                        && model.sql
+                        && !model.sql().savesJob(body, call)
+                        && model.sql()
                                 .jobTableOf(body.type(call).content().name())
                                 .isPresent()
                         && model.calleesAt(member, call).noneMatch(model.claimMethods()::areReachedFrom))
@@ -100,7 +100,7 @@ final class JobLoads {
                 member,
                 key -> onThread(member).stream()
                         .anyMatch(each -> each.hasBody()
-                                && EntryPoints.of(model.graph).of(each).equals(Optional.of(Start.REQUEST))));
+                                && EntryPoints.of(model.graph()).of(each).equals(Optional.of(Start.REQUEST))));
     }
 
     /**
@@ -118,7 +118,7 @@ final class JobLoads {
                                 || (joins
                                         && (model.mayBegin(link.caller()) || model.mayBeInTransaction(link.caller()))))
                         .flatMap(link -> {
-                            TypedBody body = model.graph.body(link.caller());
+                            TypedBody body = model.graph().body(link.caller());
                             return body.syntax().calls().stream()
                                     .filter(call -> mayPrecede(body.syntax(), call, link.call()))
                                     .filter(call -> onlyClaims
@@ -149,7 +149,7 @@ final class JobLoads {
     }
 
     Stream<Links.Link> callsOnThread(Member callee) {
-        return model.advice(callee).isAsynchronous() && model.passage(callee) == Passage.ALWAYS
+        return model.spring().advice(callee).isAsynchronous() && model.spring().passage(callee) == Passage.ALWAYS
                 ? Stream.empty()
                 : model.links().to(callee).stream()
                         .filter(link -> !link.places().equals(Set.of(Placement.ELSEWHERE)));

@@ -49,13 +49,13 @@ final class KeyFields {
                 && fields.size() == call.arguments().size()) {
             fields.forEach(field -> filled.put(filled.size(), field));
         } else if (constructors.size() == 1) {
-            TypedBody body = model.graph.body(constructors.get(0));
+            TypedBody body = model.graph().body(constructors.get(0));
             body.syntax()
                     .nodes(Expression.Assignment.class)
                     .forEach(store -> body.types()
                             .ownField(store.target())
                             .ifPresent(field -> filled.put(
-                                    model.graph.parameter(new Mention(body.member(), store.value())), field)));
+                                    model.graph().parameter(new Mention(body.member(), store.value())), field)));
             filled.keySet()
                     .removeIf(position ->
                             position < 0 || position >= call.arguments().size());
@@ -70,7 +70,7 @@ final class KeyFields {
         for (Mention use : module.mentions().find(Names.simple(type)).toList()) {
             if (use.at() instanceof Expression.New made
                     && module.qualified(made.type(), use.member().in()).equals(type)) {
-                TypedBody body = model.graph.body(use.member());
+                TypedBody body = model.graph().body(use.member());
                 filledBy(body, body.syntax().asCall(made), type).forEach((position, field) -> {
                     for (Expression value :
                             body.syntax().sources().ends(made.arguments().get(position))) {
@@ -78,7 +78,7 @@ final class KeyFields {
                                 .forEach(label ->
                                         (isLabelOf(column, label, use.member()) ? read : ofOtherColumns).add(field));
                         if (model.claims(use.member())
-                                && model.graph.parameter(new Mention(use.member(), value)) >= 0) {
+                                && model.graph().parameter(new Mention(use.member(), value)) >= 0) {
                             claimedBy.add(field);
                         }
                     }

@@ -71,8 +71,8 @@ final class KnownValues {
                 .filter(each -> each.field().isFinal())
                 .flatMap(field -> field.field().initializer().orElse(null) instanceof Expression.Call call
                                 && call.name().equals("of")
-                        ? graph.members(field.in().file()).stream()
-                                .filter(each -> each.method().span().contains(call.span()))
+                        ? graph.positions(field.in().file())
+                                .around(call.span())
                                 .findFirst()
                                 .flatMap(each -> listed(graph.body(each), call))
                         : Optional.empty());
@@ -197,5 +197,17 @@ final class KnownValues {
                     case EMPTY -> none ? rows : null;
                     case UNKNOWN -> null;
                 });
+    }
+
+    /** Splits a path on a test whether a claim has returned nothing. If so, a rollback undoes no claim. */
+    static Optional<List<State.Result>> testsAbsence(Tracked value, boolean ifAbsent, State state) {
+        boolean isResult = value.has(Tracked.Taint.UNCOMMITTED)
+                && value.exact()
+                && !value.constant().isKnown()
+                && value.identity().filter(each -> each.path().isEmpty()).isPresent();
+        return isResult
+                ? Optional.of(List.of(
+                        state.unmarked(Mark.Uncommitted.class::isInstance).giving(ifAbsent), state.giving(!ifAbsent)))
+                : Optional.empty();
     }
 }

@@ -82,10 +82,10 @@ final class KotlinExceptions {
             return Stream.empty();
         }
         // The decompiler moves parts of a constructor to the fields that they initialize.
-        Stream<Member> initializers = model.graph
+        Stream<Member> initializers = model.graph()
                 .applicationTypes(member.className())
                 .filter(any -> member.isConstructor())
-                .flatMap(in -> model.graph.members(in.file()).stream()
+                .flatMap(in -> model.graph().members(in.file()).stream()
                         .filter(each -> each.in().isSame(in)))
                 .filter(each -> each.hasBody() && (each.field().isPresent() || each.isConstructor()));
         return Stream.concat(model.callees(member), initializers);
@@ -98,9 +98,10 @@ final class KotlinExceptions {
         } else if (!member.method().thrown().isEmpty()) {
             return false;
         } else if (!member.hasBody()) {
-            return model.sql.declared.isDeclaration(member) || model.sql.declared.isRepository(member.className());
+            return model.sql().declared().isDeclaration(member)
+                    || model.sql().declared().isRepository(member.className());
         }
-        TypedBody body = model.graph.body(member);
+        TypedBody body = model.graph().body(member);
         String code = member.in().file().text();
         return body.syntax()
                         .nodes(Statement.Throw.class)
@@ -114,11 +115,11 @@ final class KotlinExceptions {
 
     private boolean areUncheckedAt(TypedBody body, Expression.Call call) {
         if (!body.targets(call).isEmpty()) {
-            return !model.wiring().hasUnlistedTarget(body, call);
+            return !model.spring().wiring().hasUnlistedTarget(body, call);
         } else if (call.name().equals("super")) {
             return model.module().isThrown(body.member().className())
                     || body.member().in().type().supertypes().isEmpty();
         }
-        return body.types().callees().logs(call) || !Failures.mayThrowChecked(model, body, call);
+        return body.types().callees().logs(call) || !new LibraryExceptions(model).mayThrowChecked(body, call);
     }
 }

@@ -12,11 +12,11 @@ import java.util.Optional;
 /** Evaluates the calls of methods that are not the application's own. */
 record LibraryCalls(Interpreter run) {
 
-    List<State.Result> call(SourceCalls.Invocation call, State state) {
+    List<State.Result> call(Invocation call, State state) {
         return run.boundaries
                 .callback(call, state)
                 .or(() -> run.connections.call(call, state).map(List::of))
-                .or(() -> run.model.sql.isStatement(call.body(), call.call())
+                .or(() -> run.model.sql().isStatement(call.body(), call.call())
                         ? Optional.of(run.database.direct(call, state))
                         : Optional.empty())
                 .or(() -> assertion(call, state))
@@ -24,30 +24,30 @@ record LibraryCalls(Interpreter run) {
                 .or(() -> new InPlaceCallbacks(run).call(call, state))
                 .or(() -> known(call, state))
                 .or(() -> call.name().equals("isEmpty") || call.name().equals("isPresent")
-                        ? RolledBackClaims.testsAbsence(
-                                call.receiver(), call.name().equals("isEmpty"), state)
+                        ? KnownValues.testsAbsence(call.receiver(), call.name().equals("isEmpty"), state)
                         : Optional.empty())
                 .orElseGet(() -> unknown(call, state));
     }
 
-    private Optional<List<State.Result>> known(SourceCalls.Invocation call, State entry) {
+    private Optional<List<State.Result>> known(Invocation call, State entry) {
         return KnownValues.call(call.owner(), call.name(), call.receiver(), call.arguments())
                 .map(value -> {
-                    State state =
-                            run.tests.usedOtherwise(call.operands(), run.escape(call.frame(), call.arguments(), entry));
+                    State state = run.tracker
+                            .tests()
+                            .usedOtherwise(call.operands(), run.detached.escape(call.frame(), call.arguments(), entry));
                     run.failures.ofLibrary(call, state, state);
                     return List.of(state.giving(value));
                 });
     }
 
     /** Any other method may throw, and may run its callbacks at any time. */
-    List<State.Result> unknown(SourceCalls.Invocation call, State entry) {
+    List<State.Result> unknown(Invocation call, State entry) {
         Frame frame = call.frame();
-        State state = run.handles.handOver(call, run.escape(frame, call.arguments(), entry));
+        State state = run.handles.handOver(call, run.detached.escape(frame, call.arguments(), entry));
         state = run.database.changeEntity(frame, call.call(), call.receiver(), call.operands(), state);
-        state = run.loaded.flushedOrCleared(call, state);
-        if (run.followsRows && run.model.jobLoads.mayLoad(frame.body(), call.call())) {
-            state = run.loaded.add(frame, call.span(), Mark.Loaded.How.POSSIBLY, state);
+        state = run.tracker.loaded().flushedOrCleared(call, state);
+        if (run.followsRows && run.model.jobLoads().mayLoad(frame.body(), call.call())) {
+            state = run.tracker.loaded().add(frame, call.span(), Mark.Loaded.How.POSSIBLY, state);
         }
         if (!frame.body().types().callees().logs(call.call())
                 && frame.body().field(call.call()).isEmpty()) {
@@ -57,7 +57,7 @@ record LibraryCalls(Interpreter run) {
     }
 
     /** Returns the result of a method whose body is not followed. */
-    State.Result derived(SourceCalls.Invocation call, State state) {
+    State.Result derived(Invocation call, State state) {
         Frame frame = call.frame();
 
         boolean creates = call.name().equals(BodySyntax.CONSTRUCTOR);
@@ -67,10 +67,14 @@ record LibraryCalls(Interpreter run) {
                         && !frame.syntax().isReference(call.call()));
         StaticType type = frame.body().type(creates ? call.call().receiver().orElseThrow() : call.call());
         State.Result result = run.identities.ofCall(call, type, isStatic, derived(call, type, isStatic, state));
-        return creates ? result.with(new ClaimedRows(run).constructed(call, type.name(), result.value())) : result;
+        return run.tracker
+                .stores()
+                .filter(any -> creates)
+                .map(each -> result.with(each.claimedRows().constructed(call, type.name(), result.value())))
+                .orElse(result);
     }
 
-    private State.Result derived(SourceCalls.Invocation call, StaticType type, boolean isStatic, State state) {
+    private State.Result derived(Invocation call, StaticType type, boolean isStatic, State state) {
         Frame frame = call.frame();
         Tracked receiver = call.receiver();
         boolean creates = call.name().equals(BodySyntax.CONSTRUCTOR);
@@ -82,7 +86,7 @@ record LibraryCalls(Interpreter run) {
             boolean unwraps = receiver.epoch() && Containers.isContainer(call.owner());
             return part.with(part.value().with(handle).asEpoch(part.value().epoch() || unwraps));
         }
-        ClaimTypes.Count count = run.model.types.of(type);
+        ClaimTypes.Count count = run.model.types().of(type);
         List<Tracked> given = call.arguments().stream()
                 .filter(each -> each.closure().isEmpty())
                 .toList();
@@ -102,7 +106,7 @@ record LibraryCalls(Interpreter run) {
     }
 
     /** Ends the path if a method throws for the value that it is given. */
-    private Optional<List<State.Result>> assertion(SourceCalls.Invocation call, State state) {
+    private Optional<List<State.Result>> assertion(Invocation call, State state) {
         Optional<Constant> refused = PlainCalls.refusedBy(call.owner(), call.name())
                 .map(each -> switch (each) {
                     case FALSE -> Constant.FALSE;

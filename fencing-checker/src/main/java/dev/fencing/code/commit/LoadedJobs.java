@@ -18,11 +18,11 @@ final class LoadedJobs {
     /** Stands for a context that outlives the transactions of the run. */
     private static final ConnectionId SHARED = ConnectionId.NONE;
 
-    private final Interpreter run;
+    private final RowTracker run;
     private final Map<Mark.Loaded.How, Position> places = new EnumMap<>(Mark.Loaded.How.class);
     private int count;
 
-    LoadedJobs(Interpreter run) {
+    LoadedJobs(RowTracker run) {
         this.run = run;
     }
 
@@ -61,10 +61,10 @@ final class LoadedJobs {
     private boolean outlives(ConnectionId context, Mark.Loaded.How how) {
         // Under a savepoint, the context is that of the transaction around it.
         return context.equals(ConnectionId.UNKNOWN)
-                || run.model.jobLoads.mayBeInRequest(run.first)
+                || run.model.jobLoads().mayBeInRequest(run.stack.first())
                 || (how != Mark.Loaded.How.LOCKED
                         && context.equals(ConnectionId.THREAD)
-                        && run.model.mayBeInTransaction(run.first));
+                        && run.model.mayBeInTransaction(run.stack.first()));
     }
 
     /**
@@ -73,7 +73,7 @@ final class LoadedJobs {
      */
     Optional<Gap> before(ConnectionId context, boolean isChecked, State state) {
         boolean joins = context.equals(ConnectionId.THREAD);
-        boolean shares = joins || run.model.jobLoads.mayBeInRequest(run.first);
+        boolean shares = joins || run.model.jobLoads().mayBeInRequest(run.stack.first());
         boolean hasFailed = state.on(context).filter(Transaction::failed).isPresent();
         return Stream.of(Mark.Loaded.How.values())
                 .filter(how -> !isChecked || how == Mark.Loaded.How.ITSELF)
@@ -82,16 +82,16 @@ final class LoadedJobs {
                                 && (how != Mark.Loaded.How.LOCKED || hasFailed)))
                 .findFirst()
                 .map(places::get)
-                .or(() -> run.model.jobLoads.before(run.first, joins, isChecked))
+                .or(() -> run.model.jobLoads().before(run.stack.first(), joins, isChecked))
                 .map(RowGaps::loadedBefore);
     }
 
     /** Returns the state after a statement has changed rows of a claim table, which refreshes no object. */
     State outdated(Sent statement, TableName table, State before) {
-        SourceCalls.Invocation call = statement.call();
+        Invocation call = statement.call();
         State state = before;
         for (int row : before.rows()) {
-            if (run.model.sql.tableOf(run.rows.source(row).table()).equals(table)) {
+            if (run.model.sql().tableOf(run.rows.source(row).table()).equals(table)) {
                 state = run.rows.source(row).isManaged() || run.rows.source(row).isCurrent()
                         ? state.withRow(row, each -> each.spoiled(RowGaps.outdated(call.position())))
                         : state;
@@ -103,8 +103,8 @@ final class LoadedJobs {
     }
 
     /** Returns the state after a call of a library, which may flush or clear the context. */
-    State flushedOrCleared(SourceCalls.Invocation call, State before) {
-        if (!run.followsRows || !run.model.jobLoads.isOfJpa(call.body(), call.call())) {
+    State flushedOrCleared(Invocation call, State before) {
+        if (!run.followsRows || !run.model.jobLoads().isOfJpa(call.body(), call.call())) {
             return before;
         }
         ConnectionId context = call.frame().scope().context();
@@ -117,14 +117,15 @@ final class LoadedJobs {
                 && call.call().arguments().stream()
                         .limit(1)
                         .map(call.body()::type)
-                        .anyMatch(type -> run.model.isEntity(type.name()) && !run.model.sql.mayLeadToJob(type));
+                        .anyMatch(type -> run.model.isEntity(type.name())
+                                && !run.model.sql().mayLeadToJob(type));
         if (isOfOtherEntity || (!clears && !EntityLocking.reloads(call.name()))) {
             return state;
         }
         Gap gap = RowGaps.cleared(call.position());
         for (Transaction transaction : state.on(context).stream().toList()) {
             if (state.marks().contains(unflushed)) {
-                transaction.writes().forEach(each -> run.goal.fail(each.site(), gap));
+                transaction.writes().forEach(each -> run.hooks.gaps().fail(each.site(), gap));
             }
             for (int row : transaction.rows().keySet()) {
                 if (clears && run.rows.source(row).isManaged()) {

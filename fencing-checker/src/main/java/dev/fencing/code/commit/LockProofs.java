@@ -6,13 +6,11 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.locks.Locks;
-import dev.fencing.code.paths.Pools;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
-import dev.fencing.rule.check.StatementRole;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.table.RowLock;
 import java.util.ArrayDeque;
@@ -33,9 +31,7 @@ import java.util.stream.Stream;
 /** Proves that a statement runs while the locks of an earlier one are held, as a claim that locks first needs. */
 public final class LockProofs implements Locks {
 
-    private static final String FIRST = "first";
-    private static final String SECOND = "second";
-
+    private final Prover prover;
     private final TransactionModel model;
     private final Map<List<Object>, Boolean> answers = new HashMap<>();
 
@@ -45,11 +41,14 @@ public final class LockProofs implements Locks {
     private final Map<List<Object>, Optional<BoundValue>> arguments = new HashMap<>();
 
     private final HeldRows rows;
+    private final JavaChecks javaChecks;
     private final Map<Member, Boolean> telling = new HashMap<>();
 
-    public LockProofs(TransactionModel model, HeldRows rows) {
+    LockProofs(Prover prover, HeldRows rows, JavaChecks javaChecks) {
+        this.javaChecks = javaChecks;
         this.rows = rows;
-        this.model = model;
+        this.prover = prover;
+        this.model = prover.model();
     }
 
     @Override
@@ -71,7 +70,7 @@ public final class LockProofs implements Locks {
                     method,
                     !method.isCompiled()
                             && model.has(method, Effect.CHECKS)
-                            && (!Interpreter.run(model, goal, method, model.passage(method)) || goal.tellsCaller()));
+                            && (!prover.run(goal, method, model.spring().passage(method)) || goal.tellsCaller()));
         }
         return telling.getOrDefault(method, false);
     }
@@ -84,14 +83,14 @@ public final class LockProofs implements Locks {
 
     @Override
     public Optional<BoundValue.Selected> returnedBy(Member caller, Expression.Call call, Optional<String> component) {
-        TypedBody body = model.graph.body(caller);
+        TypedBody body = model.graph().body(caller);
         List<Member> targets = body.syntax().calls().stream()
                 .filter(each -> each.span().equals(call.span()))
                 .flatMap(each -> model.targets(body, each).stream())
                 .toList();
         if (targets.size() != 1
                 || !model.has(targets.get(0), Effect.DATABASE)
-                || model.advice(targets.get(0)).isInterceptedOutside()) {
+                || model.spring().advice(targets.get(0)).isInterceptedOutside()) {
             return Optional.empty();
         }
         Member callee = targets.get(0);
@@ -99,8 +98,8 @@ public final class LockProofs implements Locks {
             return traced(callee, values -> values.result(component));
         }
         // A locking query returns an entity as it was first loaded.
-        return model.sql
-                .declared
+        return model.sql()
+                .declared()
                 .query(callee)
                 .filter(any -> !model.isEntity(body.type(call).content().name()))
                 .map(query -> query.resultColumn(
@@ -142,7 +141,7 @@ public final class LockProofs implements Locks {
 
     /** Returns the parts of a parameter that may hold a column: itself, and the fields of its type or its elements. */
     private Stream<Optional<String>> components(Member member, Parameter parameter) {
-        String type = model.graph.body(member).typeOf(parameter).content().name();
+        String type = model.graph().body(member).typeOf(parameter).content().name();
         return Stream.concat(
                 Stream.of(Optional.empty()),
                 model.module().type(type).stream()
@@ -153,7 +152,7 @@ public final class LockProofs implements Locks {
     /** Each caller has to be evaluated, so the search ends at the first one that passes no column. */
     private Optional<BoundValue> fromAllCallers(
             Member member, BiFunction<LockedValues, Expression.Call, Optional<BoundValue>> argument) {
-        if (member.hasBody() && EntryPoints.of(model.graph).of(member).isPresent()) {
+        if (member.hasBody() && EntryPoints.of(model.graph()).of(member).isPresent()) {
             return Optional.empty();
         }
         List<BoundValue> all = new ArrayList<>();
@@ -188,7 +187,7 @@ public final class LockProofs implements Locks {
 
     @Override
     public Optional<BoundValue> boundIn(Member method, String name, int ordinal) {
-        return model.sql.declared.operand(method, name, ordinal).flatMap(operand -> {
+        return model.sql().declared().operand(method, name, ordinal).flatMap(operand -> {
             String identity =
                     method.method().parameters().get(operand.position()).name();
             return Optional.of(operand.position())
@@ -206,7 +205,7 @@ public final class LockProofs implements Locks {
             return Optional.empty();
         }
         try {
-            return model.sql.values(member).flatMap(trace);
+            return model.sql().values(member).flatMap(trace);
         } finally {
             active.remove(member);
         }
@@ -219,12 +218,8 @@ public final class LockProofs implements Locks {
         for (Deque<Member> pending = new ArrayDeque<>(chain); !pending.isEmpty(); ) {
             Member next = pending.pop();
             Predicate<Passage> holds = proxied -> {
-                Proof proof = new Proof(member, first, second, onlySession, chain);
-                return !next.isCompiled()
-                        && Interpreter.run(model, proof, next, proxied)
-                        && proof.hasLocked
-                        && proof.isMet
-                        && !proof.isLost();
+                HeldLockProof proof = new HeldLockProof(model, member, first, second, onlySession, chain);
+                return !next.isCompiled() && prover.run(proof, next, proxied) && proof.hasSucceeded();
             };
             List<Links.Link> links = model.links().to(next).stream()
                     .filter(link -> !link.caller().equals(next))
@@ -235,15 +230,15 @@ public final class LockProofs implements Locks {
                 continue;
             }
             boolean isEntry =
-                    links.isEmpty() || EntryPoints.of(model.graph).of(next).isPresent();
-            boolean holdsBehindProxy = model.advice(next).transaction().isPresent()
-                    && holds.test(isEntry ? model.proxies().ofEntry(next) : Passage.ALWAYS);
+                    links.isEmpty() || EntryPoints.of(model.graph()).of(next).isPresent();
+            boolean holdsBehindProxy = model.spring().advice(next).transaction().isPresent()
+                    && holds.test(isEntry ? model.spring().proxies().ofEntry(next) : Passage.ALWAYS);
             if (!holdsBehindProxy && (isEntry || (mayBegin && !next.equals(member)))) {
                 return false;
             }
             links.stream()
-                    .filter(link ->
-                            !holdsBehindProxy || model.proxies().ofLink(link).mayBypass())
+                    .filter(link -> !holdsBehindProxy
+                            || model.spring().proxies().ofLink(link).mayBypass())
                     .map(Links.Link::caller)
                     .filter(chain::add)
                     .forEach(pending::add);
@@ -252,95 +247,8 @@ public final class LockProofs implements Locks {
         return hasProof;
     }
 
-    private final class Proof implements Goal {
-
-        private final Member member;
-        private final Map<Span, String> roles = new HashMap<>();
-        private final boolean onlySession;
-        private final Set<Member> chain;
-        private final Set<Optional<String>> pools = new HashSet<>();
-        private boolean hasLocked;
-        private boolean isMet;
-        private boolean isBroken;
-
-        Proof(Member member, Span first, Span second, boolean onlySession, Set<Member> chain) {
-            this.member = member;
-            this.onlySession = onlySession;
-            this.chain = chain;
-            roles.put(second, SECOND);
-            roles.put(first, FIRST);
-        }
-
-        @Override
-        public Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> code) {
-            return code.filter(any -> body.member().equals(member))
-                    .flatMap(call -> Optional.ofNullable(roles.get(call.span()))
-                            .map(role -> Set.of(new Site(root, member, call.span(), role, false))))
-                    .orElse(Set.of());
-        }
-
-        @Override
-        public boolean isReachedFrom(Member other) {
-            return chain.contains(other);
-        }
-
-        @Override
-        public boolean trustsWiring() {
-            return true;
-        }
-
-        @Override
-        public State execute(Execution execution, State before) {
-            ConnectionId connection = execution.connection();
-            State state = before;
-            for (Site site : execution.sites()) {
-                boolean isOwn = execution.frame().member().equals(member)
-                        && execution.at().equals(site.at());
-                if (site.subject().equals(SECOND)) {
-                    // A pool may hand out another session after a commit, but a connection keeps its own.
-                    boolean isHeld = state.on(connection)
-                                    .filter(each -> each.held().contains(ClaimId.LOCK))
-                                    .isPresent()
-                            || (onlySession && connection.keepsSession());
-                    isMet = true;
-                    addPool(execution);
-                    isBroken |= state.marks().stream()
-                            .anyMatch(mark -> mark instanceof Mark.Locked locked
-                                    && !(isHeld && locked.connection().equals(connection)));
-                } else if (isOwn || execution.roles().stream().anyMatch(StatementRole::locksClaims)) {
-                    state = state.marked(new Mark.Locked(connection))
-                            .update(connection, each -> each.check(Set.of(ClaimId.LOCK)));
-                    hasLocked = true;
-                    addPool(execution);
-                }
-            }
-            return state;
-        }
-
-        /** Spring binds one connection of each pool to the thread. */
-        private void addPool(Execution execution) {
-            Frame frame = execution.frame();
-            if (execution.connection().kind() == ConnectionId.Kind.THREAD) {
-                frame.syntax().calls().stream()
-                        .filter(call -> call.span().equals(execution.at()))
-                        .forEach(call -> pools.add(Pools.of(model.graph).otherPool(frame.member(), call)));
-            }
-        }
-
-        @Override
-        public boolean isLost() {
-            return isBroken || pools.size() > 1;
-        }
-
-        @Override
-        public void giveUp(Span root, Gap limit) {
-            model.limitedIn(member, limit);
-            isBroken = true;
-        }
-    }
-
     @Override
     public boolean comparesEpoch(Member method, int position) {
-        return model.javaChecks.compares(method, position);
+        return javaChecks.compares(method, position);
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Follows the paths on which a claim check has found no row, to what they return and to the jobs that they enqueue. */
-final class MissedChecks implements Goal {
+final class MissedChecks implements Goal, MissListener, StatementListener, GapListener {
 
     private static final String BEFORE_CHECK = "before";
     private static final String BESIDE_MISS = "beside";
@@ -94,34 +94,33 @@ final class MissedChecks implements Goal {
     }
 
     private Optional<TableName> enqueuedIn(Sent statement) {
-        SourceCalls.Invocation call = statement.call();
+        Invocation call = statement.call();
         if (statement.texts().stream().noneMatch(each -> each.role().enqueues())
-                && model.sql.savesJob(call.body(), call.call())
+                && model.sql().savesJob(call.body(), call.call())
                 && call.arguments().stream()
                         .allMatch(each -> each.handle().context().isNone())) {
-            return model.sql.jobTableOf(
-                    call.body().type(call.call().arguments().get(0)).content().name());
+            return model.sql()
+                    .jobTableOf(call.body()
+                            .type(call.call().arguments().get(0))
+                            .content()
+                            .name());
         }
         return statement.texts().stream()
                 .map(ExecutedSql.Sql::role)
                 .filter(StatementRole::enqueues)
                 .findFirst()
                 .flatMap(StatementRole::rowWrite)
-                .map(each -> model.sql.tableOf(each.table()));
+                .map(each -> model.sql().tableOf(each.table()));
     }
 
     private State enqueue(Sent statement, TableName table, State state) {
-        SourceCalls.Invocation call = statement.call();
-        Site site = new Site(
-                statement.run().root(call.frame(), call.call()),
-                call.frame().member(),
-                call.span(),
-                BESIDE_MISS,
-                false);
+        Invocation call = statement.call();
+        Site site = new Site(call.frame().root(call.call()), call.frame().member(), call.span(), BESIDE_MISS, false);
         tables.put(new Position(site.member(), site.at()), table);
         // A new entity counts as a claim of its own, which says nothing about the job that it follows.
-        Tracked values = model.sql.savesJob(call.body(), call.call()) ? Tracked.UNKNOWN : Tracked.from(call.operands());
-        Set<ClaimId> claims = new Execution(
+        Tracked values =
+                model.sql().savesJob(call.body(), call.call()) ? Tracked.UNKNOWN : Tracked.from(call.operands());
+        Set<ClaimId> claims = new SiteExecution(
                         call.frame(), site.root(), site.at(), statement.connection(), Set.of(), values, List.of())
                 .claimsIn(state);
         boolean isMissed = claims.stream().map(Mark.Missed::new).anyMatch(state.marks()::contains);

@@ -58,16 +58,14 @@ public final class OtherModules {
             return true;
         }
         Span at = new Span(finding.start(), finding.start());
-        return model.graph.members(file).stream()
-                .filter(member -> member.method().span().contains(at))
-                .anyMatch(member -> mayRefute(finding, member));
+        return model.graph().positions(file).around(at).anyMatch(member -> mayRefute(finding, member));
     }
 
     /** Returns the calls of workers into such code, which may write without javac seeing it. */
     public Stream<Span> unseenWrites(SourceFile file) {
-        return model.graph.members(file).stream()
+        return model.graph().members(file).stream()
                 .filter(any -> !tables.claims().isEmpty())
-                .map(model.graph::body)
+                .map(model.graph()::body)
                 .flatMap(body -> body.syntax().calls().stream()
                         .filter(call ->
                                 model.targets(body, call).stream().anyMatch(each -> mayWriteFor(body.member(), each))))
@@ -117,7 +115,7 @@ public final class OtherModules {
     }
 
     private boolean mayEndJob(Finding finding, Member member) {
-        TypedBody body = model.graph.body(member);
+        TypedBody body = model.graph().body(member);
         return !tables.claims().isEmpty()
                 && (model.has(member, Effect.CHECKS) || !leavesView.get(member).isEmpty())
                 && body.syntax().calls().stream()
@@ -133,7 +131,7 @@ public final class OtherModules {
 
     /** A method of the job's entity may test or change the locked row. */
     private boolean isOfUnseenJob(Member member) {
-        return isUnseen(member) && model.sql.jobTableOf(member.className()).isPresent();
+        return isUnseen(member) && model.sql().jobTableOf(member.className()).isPresent();
     }
 
     private boolean writesByKey(Member member) {
@@ -158,7 +156,7 @@ public final class OtherModules {
 
     /** Whether each way to a member may begin in another module, or may get its check or its transaction from one. */
     private boolean isOpen(Member member) {
-        EntryPoints entries = EntryPoints.of(model.graph);
+        EntryPoints entries = EntryPoints.of(model.graph());
         List<Member> starts = model.links().above(Stream.of(member)).stream()
                 .filter(each ->
                         model.links().to(each).isEmpty() || (each.hasBody() && entries.isCalledByFramework(each)))
@@ -195,18 +193,18 @@ public final class OtherModules {
         return isUnseen(member)
                 && !member.in().isRecord()
                 && !model.isEntity(member.className())
-                && !model.types.holdsClaims(StaticType.of(member.className()));
+                && !model.types().holdsClaims(StaticType.of(member.className()));
     }
 
     private boolean isUnseen(Member member) {
         return !member.isConstructor()
-                && model.graph.isApplication(member.className())
+                && model.graph().isApplication(member.className())
                 && (member.isCompiled()
                         || (!member.hasBody()
-                                && model.sql.declared.of(member).isEmpty()
-                                && !model.sql.declared.isRepository(member.className())))
+                                && model.sql().declared().of(member).isEmpty()
+                                && !model.sql().declared().isRepository(member.className())))
                 && (member.hasBody()
-                        || model.graph
+                        || model.graph()
                                 .subtypes(member.className())
                                 .noneMatch(type -> model.module().type(type).isPresent()));
     }
@@ -214,10 +212,10 @@ public final class OtherModules {
     private boolean takesClaim(Member member) {
         Callee callee = model.callee(member);
         return !callee.epochs().isEmpty()
-                || callee.parameterTypes().stream().map(StaticType::of).anyMatch(model.types::holdsClaims)
+                || callee.parameterTypes().stream().map(StaticType::of).anyMatch(model.types()::holdsClaims)
                 || member.method().parameters().stream()
-                        .anyMatch(each ->
-                                model.types.holdsClaims(model.graph.body(member).typeOf(each)));
+                        .anyMatch(each -> model.types()
+                                .holdsClaims(model.graph().body(member).typeOf(each)));
     }
 
     private boolean takesCallback(Member member) {

@@ -17,22 +17,26 @@ final class OwnClaims {
 
     private static final State.Slot LATEST = new State.Slot(State.Slot.SHARED, new Span(0, 0), "latest claim");
 
-    private final Interpreter run;
+    private final TransactionModel model;
+    private final CallStack stack;
+    private final boolean countsClaims;
 
     /** The claims that statements have made, whose result their claim method has not returned yet. */
     private final Set<ClaimId> made = new HashSet<>();
 
-    OwnClaims(Interpreter run) {
-        this.run = run;
+    OwnClaims(TransactionModel model, CallStack stack, boolean countsClaims) {
+        this.model = model;
+        this.stack = stack;
+        this.countsClaims = countsClaims;
     }
 
     /**
      * Whether a statement is such a claim. Other rules report it if it is wrong, or if its method returns other rows.
      */
     boolean isClaim(Sent statement, State state) {
-        TransactionModel model = run.model;
-        SourceCalls.Invocation call = statement.call();
-        return run.goal.countsClaims()
+
+        Invocation call = statement.call();
+        return countsClaims
                 && state.on(statement.connection()).isPresent()
                 && statement.texts().size() == 1
                 && statement
@@ -42,9 +46,9 @@ final class OwnClaims {
                         .rowWrite()
                         .filter(StatementRole.RowWrite::grants)
                         .isPresent()
-                && Stream.concat(run.active().stream(), call.targets().stream()).anyMatch(model::claims)
-                && model.claimMethods().isFirstClaim(run.first)
-                && run.active().stream().allMatch(model.claimMethods()::hasOneClaim);
+                && stack.belongsToClaim(call)
+                && model.claimMethods().isFirstClaim(stack.first())
+                && stack.active().stream().allMatch(model.claimMethods()::hasOneClaim);
     }
 
     /** Sends such a claim. {@code answer} gives its result when it has, or has not, found a row. */
@@ -73,8 +77,8 @@ final class OwnClaims {
                             value -> value.with(Set.of(claim)).without(Tracked.Taint.CANDIDATE))
                     .with(LATEST, Tracked.UNKNOWN.with(Set.of(claim)));
         }
-        SourceCalls.Invocation call = statement.call();
-        boolean isBatch = !write.isOneRow() || run.model.types.of(call.type()) == ClaimTypes.Count.MANY;
+        Invocation call = statement.call();
+        boolean isBatch = !write.isOneRow() || model.types().of(call.type()) == ClaimTypes.Count.MANY;
         Tracked rows = role.output().hasRows()
                 ? before.value().with(Set.of(isBatch ? batch : claim)).without(Tracked.Taint.CANDIDATE)
                 : before.value();

@@ -24,7 +24,7 @@ final class ReadColumns {
 
     private ReadColumns() {}
 
-    static RowMapping of(TransactionModel model, SourceCalls.Invocation call, RowRead read) {
+    static RowMapping of(TransactionModel model, Invocation call, RowRead read) {
         Map<String, String> labels = new HashMap<>(read.columns());
         if (read.returnsWholeRow()) {
             RowMapping.columnsOf(read.table()).forEach(each -> labels.put(each, each));
@@ -36,14 +36,14 @@ final class ReadColumns {
         return new RowMapping(
                 model.module(),
                 read.table(),
-                !model.sql.declarationOf(read.table()).equals(read.table()),
+                !model.sql().declarationOf(read.table()).equals(read.table()),
                 columns,
                 Optional.empty());
     }
 
     /** Returns the label from which each attribute is read. */
     private static Map<String, String> attributes(
-            TransactionModel model, SourceCalls.Invocation call, RowRead read, Set<String> labels) {
+            TransactionModel model, Invocation call, RowRead read, Set<String> labels) {
         Optional<Closure> mapper = call.closures().findFirst();
         if (mapper.isPresent()) {
             return ofMapper(model, mapper.get());
@@ -65,7 +65,7 @@ final class ReadColumns {
         }
         Map<String, String> found = new HashMap<>();
         type.stream()
-                .flatMap(each -> model.keyFields.fields(each).stream())
+                .flatMap(each -> model.keyFields().fields(each).stream())
                 .map(each -> each.field().name())
                 .forEach(name -> labels.stream()
                         .filter(label -> label.replace("_", "").equalsIgnoreCase(name.replace("_", "")))
@@ -81,7 +81,7 @@ final class ReadColumns {
             Expression result = body.syntax().results(lambda).get(0);
             label(body, lambda, result).ifPresent(label -> found.put(ONLY_VALUE, label));
             if (result instanceof Expression.New made) {
-                model.keyFields
+                model.keyFields()
                         .filledBy(
                                 body,
                                 body.syntax().asCall(made),

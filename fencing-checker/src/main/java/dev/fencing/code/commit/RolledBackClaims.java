@@ -7,15 +7,13 @@ import dev.fencing.table.ClaimTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Finds the checks that are given the epoch of a claim which has been rolled back. The next claim gets that epoch too.
  */
-final class RolledBackClaims implements Goal {
+final class RolledBackClaims implements Goal, ClaimResultListener, StatementListener, ComparisonListener {
 
     final List<WorkerFaults.Fault> faults = new ArrayList<>();
 
@@ -55,9 +53,8 @@ final class RolledBackClaims implements Goal {
 
     @Override
     public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
-        SourceCalls.Invocation call = statement.call();
-        Interpreter run = statement.run();
-        if (Stream.concat(run.active().stream(), call.targets().stream()).anyMatch(model::claims)) {
+        Invocation call = statement.call();
+        if (statement.belongsToClaim()) {
             claiming.add(statement.connection());
             return result;
         }
@@ -88,24 +85,11 @@ final class RolledBackClaims implements Goal {
             faults.add(
                     new WorkerFaults.Fault(
                             Rule.EpochNotFromClaim,
-                            new Position(first, frame.call().root().orElse(test.span())),
+                            new Position(first, frame.root(test)),
                             new Position(frame.member(), test.span()),
-                            model.sql.tableOf(table),
+                            model.sql().tableOf(table),
                             "This uses the epoch of a claim that may have been rolled back. The next claim of the job gets the same epoch, so a stale worker would change its successor's row.",
                             "Commit the claim in a transaction of its own before the work begins, or take its epoch from a sequence."));
         }
-    }
-
-    /** Splits a path on a test whether a claim has returned nothing. If so, a rollback undoes no claim. */
-    static Optional<List<State.Result>> testsAbsence(Tracked value, boolean ifAbsent, State state) {
-        boolean isResult = value.has(Tracked.Taint.UNCOMMITTED)
-                && value.exact()
-                && !value.constant().isKnown()
-                && value.identity().filter(each -> each.path().isEmpty()).isPresent();
-        return isResult
-                ? Optional.of(List.of(
-                        RowTests.answer(state.unmarked(Mark.Uncommitted.class::isInstance), ifAbsent),
-                        RowTests.answer(state, !ifAbsent)))
-                : Optional.empty();
     }
 }

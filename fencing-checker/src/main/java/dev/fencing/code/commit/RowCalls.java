@@ -22,7 +22,7 @@ record RowCalls(Interpreter run) {
         List<State.Result> of(Tracked element, State state);
     }
 
-    Optional<List<State.Result>> call(SourceCalls.Invocation call, State state) {
+    Optional<List<State.Result>> call(Invocation call, State state) {
         if (!run.followsRows) {
             return Optional.empty();
         }
@@ -33,7 +33,8 @@ record RowCalls(Interpreter run) {
         } else if (call.operands().stream().noneMatch(each -> each.object() instanceof RowValue)) {
             return Optional.empty();
         }
-        Optional<List<State.Result>> results = run.tests
+        Optional<List<State.Result>> results = run.tracker
+                .tests()
                 .call(call, state)
                 .or(() -> computed(call, state).map(each -> List.of(state.giving(each))))
                 .or(() -> ofContainer(call, state));
@@ -41,7 +42,7 @@ record RowCalls(Interpreter run) {
         return results;
     }
 
-    private List<State.Result> set(SourceCalls.Invocation call, KnownField field, State state) {
+    private List<State.Result> set(Invocation call, KnownField field, State state) {
         // Lombok's withStatus makes a copy.
         boolean isSetter = call.name().startsWith("set")
                 || call.name().equals(field.field().name());
@@ -49,7 +50,8 @@ record RowCalls(Interpreter run) {
                 .flatMap(result -> !isSetter
                         ? Stream.of(result)
                         : run
-                                .changes
+                                .tracker
+                                .changes()
                                 .store(
                                         call.frame(),
                                         call.call(),
@@ -80,18 +82,20 @@ record RowCalls(Interpreter run) {
         return base.object() instanceof RowValue.Others ? sum.holding(base.object()) : sum;
     }
 
-    private Optional<Tracked> computed(SourceCalls.Invocation call, State state) {
+    private Optional<Tracked> computed(Invocation call, State state) {
         List<Tracked> given = call.arguments();
         Tracked receiver = call.receiver();
         if (receiver.object() instanceof RowValue.Whole whole
-                && !run.rows.source(whole.row()).isManaged()
+                && !run.tracker.rows().source(whole.row()).isManaged()
                 && !Containers.isContainer(call.owner())
                 && ReadColumns.label(call.call()).isPresent()) {
             return ReadColumns.label(call.call())
-                    .map(label -> run.rows.column(whole.row(), label, state.giving(Tracked.from(List.of(receiver)))));
+                    .map(label -> run.tracker
+                            .rows()
+                            .column(whole.row(), label, state.giving(Tracked.from(List.of(receiver)))));
         } else if (receiver.object() instanceof RowValue.Column column
                 && call.name().startsWith("plus")
-                && run.rows.source(column.row()).mapping().isLease(column.attribute())) {
+                && run.tracker.rows().source(column.row()).mapping().isLease(column.attribute())) {
             // A heartbeat plus a timeout is the end of the lease.
             return Optional.of(Tracked.from(call.operands()).holding(column));
         }
@@ -105,7 +109,7 @@ record RowCalls(Interpreter run) {
                 });
     }
 
-    private Optional<List<State.Result>> ofContainer(SourceCalls.Invocation call, State state) {
+    private Optional<List<State.Result>> ofContainer(Invocation call, State state) {
         Tracked rows = call.receiver();
         if (rows.object() instanceof RowValue.OneOf only
                 && only.constants().size() == 1
@@ -119,7 +123,7 @@ record RowCalls(Interpreter run) {
                 && !ClaimTypes.isOptional(call.owner());
         if (isValue
                 || !(rows.object() instanceof RowValue.OfRow || rows.object() instanceof RowValue.Others)
-                || run.model.graph.isApplication(call.owner())
+                || run.model.graph().isApplication(call.owner())
                 || rows.constant().equals(Constant.NO_ROWS)) {
             return Optional.empty();
         }
@@ -132,7 +136,7 @@ record RowCalls(Interpreter run) {
                                 .allMatch(each -> Trees.methodOf(each).matches("to(Unmodifiable)?List")))) {
             return Optional.of(List.of(state.giving(rows)));
         } else if (isBatch && name.equals("isEmpty")) {
-            return Optional.of(List.of(RowTests.answer(state, false)));
+            return Optional.of(List.of(state.giving(false)));
         } else if (name.equals("findFirst") || name.equals("findAny")) {
             return Optional.of(isBatch ? picked(call, state) : List.of(state.giving(rows)));
         } else if (name.equals("get")
@@ -167,27 +171,27 @@ record RowCalls(Interpreter run) {
     }
 
     /** Whether a stream may end without giving each element to this stage. */
-    private static boolean maySkip(SourceCalls.Invocation call) {
+    private static boolean maySkip(Invocation call) {
         return Trees.chain(call.frame().syntax().lastOfChain(call.call())).stream()
                 .filter(step -> step.span().end() > call.span().end())
                 .anyMatch(step -> !Set.of("filter", "map", "peek", "forEach", "toList", "collect")
                         .contains(step.name()));
     }
 
-    private List<State.Result> picked(SourceCalls.Invocation call, State state) {
+    private List<State.Result> picked(Invocation call, State state) {
         return List.of(state.giving(element(call.receiver())), skipped(call, state));
     }
 
-    private State.Result skipped(SourceCalls.Invocation call, State state) {
+    private State.Result skipped(Invocation call, State state) {
         return (call.receiver().object() instanceof RowValue.Batch batch
                         ? state.withRow(
                                 batch.row(),
-                                each -> each.with(new LockedRow.Skipped(run.place(call.frame(), call.span()))))
+                                each -> each.with(new LockedRow.Skipped(run.stack.place(call.frame(), call.span()))))
                         : state)
                 .giving(others(call.receiver()));
     }
 
-    private List<State.Result> ofOptional(SourceCalls.Invocation call, List<Closure> closures, State state) {
+    private List<State.Result> ofOptional(Invocation call, List<Closure> closures, State state) {
         Tracked rows = call.receiver();
         Tracked none = Tracked.UNKNOWN.is(Constant.NO_ROWS);
         List<State.Result> results = new ArrayList<>();
@@ -220,7 +224,7 @@ record RowCalls(Interpreter run) {
         return results;
     }
 
-    private List<State.Result> ofBatch(SourceCalls.Invocation call, Closure closure, State state) {
+    private List<State.Result> ofBatch(Invocation call, Closure closure, State state) {
         Tracked rows = call.receiver();
         List<State.Result> results = new ArrayList<>();
         for (State.Result each :

@@ -4,93 +4,21 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.FreshValues;
-import dev.fencing.table.RowLock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Records the changes of a locked row's entity. A change that is not known to be of such a row fails its site. */
-record RowChanges(Interpreter run) {
-    /** Notes an expression that changes a job. A callee may change any job that it is given. */
-    State reached(Frame frame, Expression change, Set<Site> sites, List<Tracked> operands, State before) {
-        List<Tracked> jobs = operands.subList(0, 1);
-        if (change instanceof Expression.Call call) {
-            TypedBody body = frame.body();
-            List<Expression> written = Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
-                    .toList();
-            // A job that is only read there, such as the claim's copy, need not be locked. Each store is checked again.
-            boolean isFollowed =
-                    !body.targetsWithBody(call).isEmpty() && sites.stream().allMatch(run.goal::onlyAssigns);
-            jobs = IntStream.range(0, operands.size())
-                    .filter(i -> isEntity(operands.get(i))
-                            || (!isFollowed
-                                    && i < written.size()
-                                    && run.model.sql.mayLeadToJob(body.type(written.get(i)))
-                                    && !(i == 0 && call.receiver().isEmpty())))
-                    .mapToObj(operands::get)
-                    .toList();
-        }
-        State state = before;
-        for (Tracked job : jobs.isEmpty() ? List.of(Tracked.UNKNOWN) : jobs) {
-            state = changed(frame, sites, job, Tracked.from(operands), state);
-        }
-        return state;
-    }
-
-    private static boolean isEntity(Tracked value) {
-        return value.object() instanceof RowValue.Whole
-                || value.object() instanceof RowValue.Batch
-                || value.object() instanceof RowValue.Others;
-    }
-
-    private State changed(Frame frame, Set<Site> sites, Tracked job, Tracked values, State before) {
-        if (job.object() instanceof RowValue.Others || job.constant().equals(Constant.NULL)) {
-            return before;
-        }
-        if (!(job.object() instanceof RowValue.OfRow own)
-                || !run.rows.source(own.row()).isManaged()) {
-            return fail(sites, run.queries.doubt(), before);
-        }
-        LockedRow known = before.row(own.row()).orElse(null);
-        if (known == null) {
-            return fail(
-                    sites,
-                    before.on(frame.scope().context())
-                                    .filter(Transaction::failed)
-                                    .isPresent()
-                            ? Gap.LOCK_LOST
-                            : frame.scope().doubt().orElse(RowGaps.UNKNOWN_ENTITY),
-                    before);
-        }
-        known.all(LockedRow.ReadOnly.class).forEach(each -> fail(sites, each.why(), before));
-        known.all(LockedRow.Detached.class).forEach(each -> fail(sites, each.why(), before));
-
-        ConnectionId connection = before.connectionOf(own.row());
-        boolean claims = run.active().stream().anyMatch(run.model::claims);
-        State state = before.withRow(
-                        own.row(), each -> (claims ? each.with(LockedRow.Flag.IN_CLAIM_METHOD) : each).changedAt(sites))
-                .marked(new Mark.Unflushed(connection));
-        for (Site site : sites) {
-            run.goal.met(site);
-            // Like any other write of a holder, it must take its values from checked claims only.
-            state = state.update(
-                    connection,
-                    each -> each.writeUnderLock(site, known.lock() == RowLock.NONE ? Set.of() : values.claims()));
-        }
-        return state;
-    }
+record RowChanges(RowTracker run) {
 
     /**
      * Assigns a field. {@code target} is its object, or its previous value. There is one state for each status that the
@@ -100,31 +28,14 @@ record RowChanges(Interpreter run) {
         if (!run.followsRows) {
             return List.of(before);
         }
-        Set<Site> sites = run.goal.needsStores()
-                ? ClaimId.union(
-                        frame.call().sites(),
-                        run.goal.sitesAt(run.root(frame, change), frame.body(), Optional.of(change)))
-                : Set.of();
+        Set<Site> sites = run.stores.map(each -> each.sitesOf(frame, change)).orElse(Set.of());
         if (!(target.object() instanceof RowValue.OfRow own)
                 || (target.object() instanceof RowValue.Column && change instanceof Expression.Call)) {
-            boolean isNew = (frame.member().isConstructor()
-                            && Trees.changedBy(change)
-                                    .flatMap(frame.body().types()::ownField)
-                                    .isPresent())
-                    || target.thrown().isPresent()
-                    || target.object() instanceof RowValue.OfNewObject;
             if (!frame.member().isConstructor()) {
-                run.goal.assigned(field);
+                run.hooks.rows().assigned(field);
             }
-            boolean isOfJob = !sites.isEmpty()
-                    && run.model
-                            .sql
-                            .jobTableOf(field.in().type().qualifiedName())
-                            .isPresent();
-            return List.of(
-                    isOfJob && !isNew && !(target.object() instanceof RowValue.Others)
-                            ? fail(sites, RowGaps.UNKNOWN_ENTITY, before)
-                            : before);
+            run.stores.ifPresent(each -> each.outsideRow(frame, change, sites, field, target));
+            return List.of(before);
         }
         int row = own.row();
         RowMapping mapping = run.rows.source(row).mapping();
@@ -135,11 +46,9 @@ record RowChanges(Interpreter run) {
                 .filter(each -> sites.stream().anyMatch(site -> site.at().equals(each.span())))
                 .findFirst()
                 .orElse(new Position(frame.member(), change.span()));
-        run.goal.stored(sites, attribute);
-        State state = run.goal.needsStores()
-                ? changed(frame, sites, target, value, before)
-                        .withRow(row, each -> sites.isEmpty() ? each.with(LockedRow.Flag.STORED_ELSEWHERE) : each)
-                : before;
+        State state = run.stores
+                .map(each -> each.inRow(frame, sites, row, attribute, target, value, before))
+                .orElse(before);
         Optional<Gap> refusal =
                 mapping.entity().isEmpty() ? Optional.of(RowGaps.handedOver(at)) : mapping.refusal(attribute);
         if (refusal.isPresent()) {
@@ -150,18 +59,9 @@ record RowChanges(Interpreter run) {
                             ? ticket(frame, change, at, row, attribute, value, state)
                             : epoch(at, row, attribute, value, state));
         } else if (!mapping.columns().containsKey(attribute)) {
-            return List.of(
-                    run.goal.needsStores()
-                                    && mapping.mapped(attribute)
-                                            .map(Attribute::isPersistent)
-                                            .orElse(true)
-                            ? state.withRow(
-                                    row,
-                                    each -> each.withOther(
-                                            attribute,
-                                            mapping.literal(attribute, value.constant())
-                                                    .orElse(LockedRow.ANY_VALUE)))
-                            : state);
+            return List.of(run.stores
+                    .map(each -> each.withOther(row, attribute, value, state))
+                    .orElse(state));
         }
         return (value.object() instanceof RowValue.OneOf choice
                         ? choice.constants().stream().sorted(Comparator.comparing(Constant::name))
@@ -214,7 +114,8 @@ record RowChanges(Interpreter run) {
                 attribute,
                 "gen_random_uuid()",
                 changedValue(row, attribute)
-                        .named(value.identity().or(() -> Optional.of(Identity.at(run.place(frame, change.span()))))),
+                        .named(value.identity()
+                                .or(() -> Optional.of(Identity.at(run.stack.place(frame, change.span()))))),
                 why.isPresent()
                         ? state.withRow(
                                 row, each -> each.with(new LockedRow.WrongEpoch(RowGaps.oldTicket(at, why.get()))))
@@ -235,18 +136,18 @@ record RowChanges(Interpreter run) {
                 .map(each -> new Mention(frame.member(), each));
         List<Position> callers = frame.call().callers();
         for (int i = callers.size() - 1; i >= 0 && value.isPresent(); i--) {
-            int position = run.model.graph.parameter(value.get());
+            int position = run.model.graph().parameter(value.get());
             if (position < 0
                     || !run.model.isEntity(value.get().member().className())
                     || run.model
-                            .graph
+                            .graph()
                             .body(value.get().member())
                             .syntax()
                             .isReassigned(value.get().at())) {
                 break;
             }
             Position caller = callers.get(i);
-            value = run.model.graph.body(caller.member()).syntax().calls().stream()
+            value = run.model.graph().body(caller.member()).syntax().calls().stream()
                     .filter(call -> call.span().equals(caller.span())
                             && position < call.arguments().size())
                     .findFirst()
@@ -265,7 +166,7 @@ record RowChanges(Interpreter run) {
                 each -> each.without(fact -> fact instanceof LockedRow.Stored old
                                 && old.attribute().equals(attribute))
                         .with(new LockedRow.Stored(attribute, sql, value)));
-        return run.goal.needsStores() ? new ClaimedRows(run).changed(row, state) : state;
+        return run.stores.map(each -> each.claimedRows().changed(row, state)).orElse(state);
     }
 
     /**
@@ -273,25 +174,19 @@ record RowChanges(Interpreter run) {
      * its changes.
      */
     Optional<State.Result> savedOrDeleted(Sent statement, State.Result result) {
-        SourceCalls.Invocation call = statement.call();
-        Set<Site> sites = run.goal.needsStores() ? call.sites() : Set.of();
+        Invocation call = statement.call();
+
         boolean deletes = ManagedEntities.deletes(call.name());
-        if (call.arguments().size() != 1
-                || !isEntity(call.arguments().get(0))
-                || !(deletes
-                        || ManagedEntities.insertsOrUpdates(call.name())
-                        || ManagedEntities.updates(call.name())
-                        || ManagedEntities.onlyInserts(call.name()))
-                || !run.model.jobLoads.isOfJpa(call.body(), call.call())
-                || (!call.targets().isEmpty() && !statement.texts().isEmpty())) {
-            fail(sites, run.queries.doubt(), result.state());
+        if (!savesOrDeletesRow(statement)) {
+            run.stores.ifPresent(each -> each.fail(call.sites(), run.queries.doubt()));
             return Optional.empty();
         }
         Tracked job = call.arguments().get(0);
-        State state = sites.isEmpty() ? result.state() : changed(call.frame(), sites, job, job, result.state());
+        State state =
+                run.stores.map(each -> each.saved(call, job, result.state())).orElse(result.state());
         if (job.object() instanceof RowValue.OfRow own && state.row(own.row()).isPresent()) {
             if (!state.connectionOf(own.row()).equals(statement.connection())) {
-                fail(sites, Gap.OTHER_CONNECTION, state);
+                run.stores.ifPresent(each -> each.fail(call.sites(), Gap.OTHER_CONNECTION));
                 return Optional.empty();
             }
             state = deletes ? state.withRow(own.row(), each -> each.with(LockedRow.Flag.DELETED)) : state;
@@ -299,8 +194,24 @@ record RowChanges(Interpreter run) {
         return Optional.of(state.giving(deletes ? result.value() : job));
     }
 
+    private boolean savesOrDeletesRow(Sent statement) {
+        Invocation call = statement.call();
+        if (call.arguments().size() != 1 || !RowValue.isEntity(call.arguments().get(0))) {
+            return false;
+        }
+        String name = call.name();
+        boolean saves = ManagedEntities.insertsOrUpdates(name)
+                || ManagedEntities.updates(name)
+                || ManagedEntities.onlyInserts(name);
+        // A repository may redeclare such a method with a query of its own.
+        boolean hasOwnQuery = !call.targets().isEmpty() && !statement.texts().isEmpty();
+        return (saves || ManagedEntities.deletes(name))
+                && run.model.jobLoads().isOfJpa(call.body(), call.call())
+                && !hasOwnQuery;
+    }
+
     /** Code that is not followed, such as a generated mapper, may set any field of an entity, or add to its list. */
-    State handedOver(SourceCalls.Invocation call, State before) {
+    State handedOver(Invocation call, State before) {
         TypedBody body = call.body();
         if (!run.rows.areInUse()
                 || call.operands().stream().noneMatch(each -> each.object() instanceof RowValue.OfRow)
@@ -312,7 +223,8 @@ record RowChanges(Interpreter run) {
         boolean onlyReads = (!targets.isEmpty() && targets.stream().allMatch(Member::hasBody))
                 || (call.arguments().size() == 1 && isUsed)
                 || PlainCalls.throwsOnlyItsOwn(call.owner())
-                || (call.name().equals(BodySyntax.CONSTRUCTOR) && run.model.graph.isApplication(call.owner()))
+                || (call.name().equals(BodySyntax.CONSTRUCTOR)
+                        && run.model.graph().isApplication(call.owner()))
                 || body.field(call.call()).isPresent()
                 || ManagedEntities.isSession(call.owner());
         List<Tracked> changed = new ArrayList<>(onlyReads ? List.of() : call.arguments());
@@ -329,15 +241,10 @@ record RowChanges(Interpreter run) {
         }
         State state = run.tests.usedOtherwise(call.operands(), before);
         for (Tracked each : changed) {
-            if (isEntity(each) && each.object() instanceof RowValue.OfRow own) {
+            if (RowValue.isEntity(each) && each.object() instanceof RowValue.OfRow own) {
                 state = state.withRow(own.row(), row -> row.spoiled(RowGaps.handedOver(call.position())));
             }
         }
-        return state;
-    }
-
-    private State fail(Set<Site> sites, Gap gap, State state) {
-        sites.forEach(each -> run.goal.fail(each, gap));
         return state;
     }
 }

@@ -26,7 +26,7 @@ record RowMapping(
         Map<String, String> columns,
         Optional<Entities.Entity> entity) {
     static RowMapping ofEntity(TransactionModel model, ClaimTable table, Entities.Entity entity) {
-        ClaimTable declared = model.sql.declarationOf(table);
+        ClaimTable declared = model.sql().declarationOf(table);
         List<String> inTable = columnsOf(declared);
         List<String> inQuery = columnsOf(table);
         Map<String, String> columns = new HashMap<>();

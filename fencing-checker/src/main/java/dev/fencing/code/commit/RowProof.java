@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one run of a method shows about some code that changes rows of a claim table. Each site has its own {@link Gap}.
  */
-abstract class RowProof implements Goal {
+abstract class RowProof implements SiteGoal, RowListener, GapListener, PairingListener {
     final TransactionModel model;
     final Member member;
     final Set<ClaimKeys.Pairing> pairings = new HashSet<>();
@@ -37,10 +37,10 @@ abstract class RowProof implements Goal {
     }
 
     /**
-     * Whether a call or assignment is of interest. The span of a whole method stands for the statement that a library
-     * runs for it.
+     * Returns the site of a call or assignment, if it is of interest. The span of a whole method stands for the
+     * statement that a library runs for it.
      */
-    abstract boolean isSite(Member in, Span code);
+    abstract Optional<Site> siteAt(Member in, Span code);
 
     Optional<Gap> gapAt(Span site) {
         if (limit != null || gaps.containsKey(site)) {
@@ -66,12 +66,7 @@ abstract class RowProof implements Goal {
         at.ifPresent(each ->
                 visited.computeIfAbsent(body.member(), key -> new HashSet<>()).add(each.span()));
         Span code = at.map(Expression::span).orElse(body.member().method().span());
-        return isSite(body.member(), code) ? Set.of(new Site(code, body.member(), code, "", needsStores())) : Set.of();
-    }
-
-    @Override
-    public boolean followsRows(TransactionModel model, Member first) {
-        return true;
+        return siteAt(body.member(), code).map(Set::of).orElse(Set.of());
     }
 
     @Override
@@ -94,7 +89,7 @@ abstract class RowProof implements Goal {
         assigned.add(Identity.Step.of(field));
     }
 
-    @Override
+    /** Notes that the run has reached a site. */
     public void met(Site site) {
         if (site.member().equals(member)) {
             met.add(site.at());

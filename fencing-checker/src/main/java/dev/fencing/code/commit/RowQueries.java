@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 
 /** Gives the result of a query on a claim table its {@link LockedRow}. */
 final class RowQueries {
-    private final Interpreter run;
+    private final RowTracker run;
     private Gap doubt = RowGaps.UNKNOWN_ENTITY;
 
-    RowQueries(Interpreter run) {
+    RowQueries(RowTracker run) {
         this.run = run;
     }
 
@@ -33,14 +33,15 @@ final class RowQueries {
         if (!run.followsRows) {
             return List.of(plain);
         }
-        SourceCalls.Invocation call = statement.call();
+        Invocation call = statement.call();
+        run.hooks.rows().sent(statement, run.rows, plain.state());
         Optional<State.Result> saved = run.changes.savedOrDeleted(statement, plain);
         State state = saved.orElse(plain).state();
         for (ExecutedSql.Sql text : statement.texts()) {
             if (text.role().changesJobs() && text.role().rowWrite().isPresent()) {
                 state = run.loaded.outdated(
                         statement,
-                        run.model.sql.tableOf(text.role().rowWrite().get().table()),
+                        run.model.sql().tableOf(text.role().rowWrite().get().table()),
                         state);
             }
         }
@@ -87,11 +88,11 @@ final class RowQueries {
     }
 
     private State.Result unlocked(Sent statement, Optional<RowRead> read, State.Result result) {
-        SourceCalls.Invocation call = statement.call();
-        boolean isJob = run.model.sql.jobTableOf(call.type().content().name()).isPresent();
+        Invocation call = statement.call();
+        boolean isJob = run.model.sql().jobTableOf(call.type().content().name()).isPresent();
         boolean isCheck =
                 statement.texts().stream().anyMatch(each -> each.role().check().isPresent());
-        if (!isJob && !run.model.jobLoads.mayLoad(call.body(), call.call())) {
+        if (!isJob && !run.model.jobLoads().mayLoad(call.body(), call.call())) {
             return result;
         }
         doubt = isCheck
@@ -139,17 +140,18 @@ final class RowQueries {
 
     /** A load by the key of a locked entity gives that entity. After a claim check, it gives that of the held row. */
     private Optional<State.Result> loadedAgain(Sent statement, Optional<RowRead> read, State.Result result) {
-        SourceCalls.Invocation call = statement.call();
+        Invocation call = statement.call();
         State state = result.state();
         List<Tracked> key = statement.texts().isEmpty() && ManagedEntities.findsById(call.name())
                 ? call.arguments().stream()
                         .skip(call.arguments().size() > 1 ? 1 : 0)
                         .limit(1)
                         .toList()
-                : read.filter(each -> each.returnsWholeRow() && run.model.jobLoads.isOfJpa(call.body(), call.call()))
+                : read.filter(each ->
+                                each.returnsWholeRow() && run.model.jobLoads().isOfJpa(call.body(), call.call()))
                         .map(each -> statement.values(statement.texts().get(0), each.key(), state))
                         .orElse(List.of());
-        List<Integer> rows = run.model.sql.jobTableOf(call.type().content().name()).stream()
+        List<Integer> rows = run.model.sql().jobTableOf(call.type().content().name()).stream()
                 .flatMap(table -> run.rows.withKey(table, key, statement.connection(), state))
                 .toList();
         Optional<RowLock> lock = rows.stream()
@@ -171,12 +173,12 @@ final class RowQueries {
     }
 
     private List<State.Result> locked(Sent statement, RowRead read, State.Result result) {
-        SourceCalls.Invocation call = statement.call();
+        Invocation call = statement.call();
         Optional<RowMapping> entity = entityOf(statement, read.table())
-                .filter(any -> read.returnsWholeRow() && run.model.jobLoads.isOfJpa(call.body(), call.call()));
+                .filter(any -> read.returnsWholeRow() && run.model.jobLoads().isOfJpa(call.body(), call.call()));
         if (entity.isEmpty() && !read.returnsWholeRow() && read.columns().containsValue(read.alias())) {
             return List.of(unlocked(statement, Optional.empty(), result));
-        } else if (read.key().isEmpty() && (entity.isEmpty() || !run.goal.needsStores())) {
+        } else if (read.key().isEmpty() && (entity.isEmpty() || run.stores.isEmpty())) {
             return List.of(
                     entity.isEmpty()
                             ? result
@@ -209,10 +211,11 @@ final class RowQueries {
 
     private State.Result start(
             Sent statement, RowSource source, List<Tracked> key, LockedRow first, State.Result result) {
-        SourceCalls.Invocation call = statement.call();
-        LockedRow known = source.isManaged() && new LateLocks(run.model.graph).mayLoadReadOnly(call.body(), call.call())
-                ? first.with(new LockedRow.ReadOnly(RowGaps.readOnly(call.position())))
-                : first;
+        Invocation call = statement.call();
+        LockedRow known =
+                source.isManaged() && new LateLocks(run.model.graph()).mayLoadReadOnly(call.body(), call.call())
+                        ? first.with(new LockedRow.ReadOnly(RowGaps.readOnly(call.position())))
+                        : first;
         int row = number(statement, source);
         Optional<Gap> stale = !source.isManaged()
                 ? Optional.empty()
@@ -232,19 +235,22 @@ final class RowQueries {
     }
 
     private int number(Sent statement, RowSource source) {
-        return run.place(
+        return run.stack.place(
                 statement.call().frame(), statement.call().span(), List.of(source.condition(), source.isCurrent()));
     }
 
     private Tracked valueOf(int row, Tracked value) {
-        return (run.goal.needsStores() ? ClaimedRows.of(row, value) : value).holding(new RowValue.Whole(row));
+        return (run.stores.isPresent() ? ClaimedRows.of(row, value) : value).holding(new RowValue.Whole(row));
     }
 
     private Optional<RowMapping> entityOf(Sent statement, ClaimTable table) {
         Entities entities = Entities.of(run.model.module());
         return Stream.concat(entities.of(statement.call().type().content().name()).stream(), entities.all().stream())
                 .filter(each -> each.tracked()
-                        && run.model.sql.jobTableOf(each.className()).equals(Optional.of(run.model.sql.tableOf(table))))
+                        && run.model
+                                .sql()
+                                .jobTableOf(each.className())
+                                .equals(Optional.of(run.model.sql().tableOf(table))))
                 .findFirst()
                 .map(each -> RowMapping.ofEntity(run.model, table, each));
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Splits a path where Java tests the status, the lease or the epoch of a locked row. Any other test may go either way,
  * and shows nothing.
  */
-record RowTests(Interpreter run) {
+record RowTests(RowTracker run) {
     /** How two values are compared. */
     enum Equality {
         IDENTITY,
@@ -38,7 +38,7 @@ record RowTests(Interpreter run) {
     }
 
     /** The same for a method of the JDK. */
-    Optional<List<State.Result>> call(SourceCalls.Invocation call, State state) {
+    Optional<List<State.Result>> call(Invocation call, State state) {
         boolean isStatic = call.owner().equals("java.util.Objects");
         List<Tracked> values = isStatic ? call.arguments() : call.operands();
         if (values.size() != 2
@@ -85,7 +85,7 @@ record RowTests(Interpreter run) {
                 })
                 .toList();
         return isAmong(selected.value(), constants, selected.state())
-                .map(results -> StatementInterpreter.where(results, isAmong))
+                .map(results -> State.where(results, isAmong))
                 .orElseGet(() -> List.of(usedOtherwise(List.of(selected.value()), selected.state())));
     }
 
@@ -93,7 +93,7 @@ record RowTests(Interpreter run) {
     State usedOtherwise(List<Tracked> values, State before) {
         State state = before;
         for (Tracked value : values) {
-            if (run.goal.needsStores()
+            if (run.stores.isPresent()
                     && value.object() instanceof RowValue.Column column
                     && column.isAsRead()
                     && mapping(column).isStatus(column.attribute())) {
@@ -158,14 +158,14 @@ record RowTests(Interpreter run) {
         RowMapping mapping = mapping(column);
         if (mapping.isEpoch(column.attribute()) && !mapping.table().hasTicket()) {
             // In "epoch == null ? 1 : epoch + 1", no earlier claim has any epoch if the literal is taken.
-            boolean isDefault = run.active().stream().anyMatch(run.model::claims)
+            boolean isDefault = run.stack.isInClaimMethod()
                     && test instanceof Expression.Operation operation
                     && frame.syntax().parent(test).orElse(null) instanceof Expression.Conditional choice
                     && KnownValues.of(
                                     frame.body(),
                                     operation.operator().equals("==") ? choice.whenTrue() : choice.whenFalse())
                             .isNumber();
-            return isDefault ? Optional.of(List.of(answer(state, false))) : Optional.empty();
+            return isDefault ? Optional.of(List.of(state.giving(false))) : Optional.empty();
         }
         return mapping.isStatus(column.attribute()) || !mapping.columns().containsKey(column.attribute())
                 ? Optional.empty()
@@ -192,9 +192,9 @@ record RowTests(Interpreter run) {
         return Stream.of(true, false)
                 .filter(truth ->
                         !state.row(column.row()).orElseThrow().has(new LockedRow.Passed(name + (truth ? no : yes))))
-                .map(truth -> answer(
-                        state.withRow(column.row(), each -> each.with(new LockedRow.Passed(name + (truth ? yes : no)))),
-                        truth))
+                .map(truth -> state.withRow(
+                                column.row(), each -> each.with(new LockedRow.Passed(name + (truth ? yes : no))))
+                        .giving(truth))
                 .toList();
     }
 
@@ -215,25 +215,25 @@ record RowTests(Interpreter run) {
     private List<State.Result> hasStatus(int row, List<String> literals, State state) {
         LockedRow known = state.row(row).orElseThrow();
         if (known.status().isPresent()) {
-            return List.of(answer(state, literals.contains(known.status().get())));
+            return List.of(state.giving(literals.contains(known.status().get())));
         }
         run.comparisons.testsStatus(row, literals);
         List<State.Result> results = new ArrayList<>();
         State otherwise = state;
         for (String literal : literals) {
             if (!known.has(new LockedRow.Status(literal, false))) {
-                results.add(answer(
-                        run.comparisons.hold(
+                results.add(run.comparisons
+                        .hold(
                                 row,
                                 state.withRow(
                                         row,
                                         each -> each.without(LockedRow.Status.class::isInstance)
-                                                .with(new LockedRow.Status(literal, true)))),
-                        true));
+                                                .with(new LockedRow.Status(literal, true))))
+                        .giving(true));
             }
             otherwise = otherwise.withRow(row, each -> each.with(new LockedRow.Status(literal, false)));
         }
-        results.add(answer(run.comparisons.hold(row, otherwise), false));
+        results.add(run.comparisons.hold(row, otherwise).giving(false));
         return results;
     }
 
@@ -251,10 +251,6 @@ record RowTests(Interpreter run) {
 
     private RowMapping mapping(RowValue.Column column) {
         return run.rows.source(column.row()).mapping();
-    }
-
-    static State.Result answer(State state, boolean truth) {
-        return state.giving(Tracked.UNKNOWN.is(Constant.of(truth)));
     }
 
     private static List<State.Result> negated(List<State.Result> results) {

@@ -34,4 +34,9 @@ sealed interface RowValue {
 
     /** A collection of constants. */
     record AllOf(List<Constant> constants) implements RowValue {}
+
+    /** Whether a value is the object of a row, or a collection of such objects, rather than an attribute. */
+    static boolean isEntity(Tracked value) {
+        return value.object() instanceof Whole || value.object() instanceof Batch || value.object() instanceof Others;
+    }
 }

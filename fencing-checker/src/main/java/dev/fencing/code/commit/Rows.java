@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 
 /** Keeps the {@link LockedRow}s of one run, and reads their attributes. A row is numbered by the place of its query. */
 final class Rows {
-    private final Interpreter run;
+    private final RowTracker run;
     private final Map<Integer, RowSource> sources = new HashMap<>();
 
-    Rows(Interpreter run) {
+    Rows(RowTracker run) {
         this.run = run;
     }
 
@@ -32,7 +32,7 @@ final class Rows {
 
     /** Starts a row. The one that its place has locked before is complete. */
     State lock(int row, RowSource source, ConnectionId connection, List<Tracked> key, LockedRow known, State before) {
-        before.row(row).ifPresent(previous -> run.goal.written(source(row), previous));
+        before.row(row).ifPresent(previous -> written(row, previous));
         sources.put(row, source);
         State state = ClaimedRows.renewed(row, before)
                 .replacing(
@@ -41,13 +41,17 @@ final class Rows {
         for (int i = 0; i < key.size(); i++) {
             state = state.with(keySlot(row, i), key.get(i));
         }
-        run.goal.locked(key);
+        run.hooks.rows().locked(key);
         return state.update(connection, each -> each.withRow(row, known));
     }
 
     /** Notes that the changes of a transaction may commit. */
     void commit(Transaction transaction) {
-        transaction.rows().forEach((row, known) -> run.goal.written(source(row), known));
+        transaction.rows().forEach(this::written);
+    }
+
+    private void written(int row, LockedRow known) {
+        run.hooks.entities().ifPresent(each -> each.written(source(row), known));
     }
 
     List<Tracked> key(int row, State state) {
@@ -68,7 +72,7 @@ final class Rows {
                 .flatMap(each -> each.rows().keySet().stream())
                 .sorted()
                 .filter(row -> isStable
-                        && run.model.sql.tableOf(source(row).table()).equals(table)
+                        && run.model.sql().tableOf(source(row).table()).equals(table)
                         && names(key(row, state)).equals(names(key)));
     }
 

@@ -4,17 +4,23 @@ import dev.fencing.rule.check.StatementRole;
 import java.util.List;
 
 /** A statement as a run sends it, with each text that it may have. */
-record Sent(Interpreter run, SourceCalls.Invocation call, ConnectionId connection, List<ExecutedSql.Sql> texts) {
+record Sent(
+        CallStack stack, CheckedClaims checks, Invocation call, ConnectionId connection, List<ExecutedSql.Sql> texts) {
 
     /** Returns the values of some bind parameters of one text. */
     List<Tracked> values(ExecutedSql.Sql text, List<StatementRole.Bind> parameters, State state) {
         return parameters.stream()
-                .map(each -> new CheckedClaims(run).valueOf(text, each, call, state))
+                .map(each -> checks.valueOf(text, each, call, state))
                 .toList();
     }
 
     /** Numbers the lock that the statement takes. */
     ClaimId lock() {
-        return new ClaimId(run.place(call.frame(), call.span(), Sent.class), false);
+        return new ClaimId(stack.place(call.frame(), call.span(), Sent.class), false);
+    }
+
+    /** Whether a claim method sends it. */
+    boolean belongsToClaim() {
+        return stack.belongsToClaim(call);
     }
 }

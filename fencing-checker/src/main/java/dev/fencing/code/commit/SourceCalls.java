@@ -1,6 +1,5 @@
 package dev.fencing.code.commit;
 
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.PlainCalls;
@@ -11,8 +10,6 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayList;
@@ -20,61 +17,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Evaluates calls, and follows those into the application's own methods that matter to a transaction. */
 record SourceCalls(Interpreter run) {
-
-    /** A call whose operands have been evaluated. */
-    record Invocation(Frame frame, Expression.Call call, Tracked receiver, List<Tracked> arguments, Set<Site> sites) {
-
-        List<Tracked> operands() {
-            return Stream.concat(Stream.of(receiver), arguments.stream()).toList();
-        }
-
-        String owner() {
-            return frame.body().owner(call);
-        }
-
-        String name() {
-            return call.name();
-        }
-
-        TypedBody body() {
-            return frame.body();
-        }
-
-        Span span() {
-            return call.span();
-        }
-
-        Position position() {
-            return new Position(frame.member(), span());
-        }
-
-        StaticType type() {
-            return body().type(call);
-        }
-
-        List<Member> targets() {
-            return body().targets(call);
-        }
-
-        Stream<Closure> closures() {
-            return arguments.stream().flatMap(each -> each.closure().stream());
-        }
-
-        /** Returns the positions of the arguments that have both a value and an expression. */
-        IntStream positions() {
-            return IntStream.range(
-                    0, Math.min(arguments.size(), call.arguments().size()));
-        }
-
-        Invocation in(Frame other, Tracked object) {
-            return new Invocation(other, call, object, arguments, sites);
-        }
-    }
 
     List<State.Result> call(Frame frame, Expression.Call call, State entry) {
         boolean isStatic = call.name().equals(BodySyntax.CONSTRUCTOR)
@@ -119,7 +65,7 @@ record SourceCalls(Interpreter run) {
     /** A call that is made for its effect may store any of its operands in the others. */
     private State stored(Frame frame, Expression.Call call, List<Expression> operands, State before) {
         boolean stores = PlainCalls.stores(call.name());
-        if ((frame.syntax().isUsed(call) && !stores) || run.model.sql.isStatement(frame.body(), call)) {
+        if ((frame.syntax().isUsed(call) && !stores) || run.model.sql().isStatement(frame.body(), call)) {
             return before;
         }
         boolean hasSource = frame.body().targets(call).stream().anyMatch(Member::hasBody);
@@ -137,7 +83,7 @@ record SourceCalls(Interpreter run) {
             if (isData
                     && !Transactions.joins(type.name())
                     && !Containers.isValue(type.name())
-                    && run.model.types.of(type) != ClaimTypes.Count.ONE
+                    && run.model.types().of(type) != ClaimTypes.Count.ONE
                     && (value.connection().isNone() || !StatementApis.keepsConnection(type.name()))
                     && (hasSource || stores || Containers.mutates(call.name()))) {
                 state = run.expressions.absorb(frame, operand, values, state);
@@ -153,9 +99,9 @@ record SourceCalls(Interpreter run) {
                 call,
                 receiver,
                 arguments,
-                run.goal.sitesAt(run.root(frame, call), frame.body(), Optional.of(call)));
+                run.hooks.sites.sitesAt(frame.root(call), frame.body(), Optional.of(call)));
         if (frame.call().root().isEmpty()) {
-            run.goal.called(invocation, run.keys);
+            run.hooks.operands.called(invocation, run.keys);
         }
         if (receiver.closure().filter(each -> runsCodeOf(each, invocation)).isPresent()) {
             // The origin of a bare number is not followed into a callback.
@@ -165,7 +111,7 @@ record SourceCalls(Interpreter run) {
                     arguments.stream().map(each -> each.asEpoch(false)).toList(),
                     entry);
         }
-        State state = indirect(invocation, run.escape(frame, List.of(receiver), entry));
+        State state = indirect(invocation, run.detached.escape(frame, List.of(receiver), entry));
         List<Member> targets = run.model.targets(frame.body(), call);
         Invocation plain = invocation.in(frame, receiver.closure().isPresent() ? receiver.holding(null) : receiver);
         if (targets.isEmpty()) {
@@ -173,7 +119,7 @@ record SourceCalls(Interpreter run) {
         }
         List<State.Result> results = new ArrayList<>();
         targets.forEach(target -> results.addAll(claimed(plain, target, target(plain, target, state))));
-        if (run.model.wiring().hasUnlistedTarget(frame.body(), call)) {
+        if (run.model.spring().wiring().hasUnlistedTarget(frame.body(), call)) {
             results.addAll(run.libraries.unknown(plain, state));
         }
         return results;
@@ -202,7 +148,7 @@ record SourceCalls(Interpreter run) {
             if (run.goal.isReachedFrom(callee) || (state.isInTransaction() && run.model.has(callee, Effect.DATABASE))) {
                 List<Tracked> given =
                         Collections.nCopies(callee.method().parameters().size(), Tracked.from(invocation.operands()));
-                state = run.detached(frame, invocation.span(), state, false, (inner, start) -> {
+                state = run.detached.interpret(frame, invocation.span(), state, false, (inner, start) -> {
                     Invocation later = new Invocation(inner, invocation.call(), Tracked.UNKNOWN, given, Set.of());
                     return body(later, callee, start);
                 });
@@ -215,11 +161,12 @@ record SourceCalls(Interpreter run) {
 
     private List<State.Result> target(Invocation invocation, Member target, State state) {
         Frame frame = invocation.frame();
-        boolean isStatement = run.model.sql.declared.isDeclaration(target);
-        if (!isStatement && (!isFollowed(invocation, target, state) || target.isCompiled() || !target.hasBody())) {
+        boolean isStatement = run.model.sql().declared().isDeclaration(target);
+        if (!isStatement
+                && (!run.callees.isFollowed(invocation, target, state) || target.isCompiled() || !target.hasBody())) {
             return opaque(invocation, target, state);
         }
-        Passage proxied = run.model.passage(frame.member(), invocation.call(), target);
+        Passage proxied = run.model.spring().passage(frame.member(), invocation.call(), target);
         return run.boundaries.enter(
                 frame,
                 target,
@@ -229,84 +176,19 @@ record SourceCalls(Interpreter run) {
                 state,
                 (inner, self, start) -> isStatement
                         ? run.database.declared(invocation.in(inner, self), target, start)
-                        : onlySends(invocation, target, start)
+                        : run.callees.onlySends(invocation, target, start)
                                 ? sent(invocation.in(inner, self), target, start)
                                 : body(invocation.in(inner, self), target, start));
     }
 
-    private boolean isFollowed(Invocation invocation, Member target, State state) {
-        return matters(invocation, target, state)
-                || (run.goal.followsDatabase() && state.isInTransaction() && run.model.has(target, Effect.DATABASE));
-    }
-
-    /**
-     * Whether a callee can count as one statement. While a write waits for its check, the exact exceptions matter too.
-     */
-    private boolean onlySends(Invocation invocation, Member target, State state) {
-        return !matters(invocation, target, state)
-                && state.transactions().values().stream()
-                        .flatMap(Transaction::unchecked)
-                        .findAny()
-                        .isEmpty()
-                && !(run.followsRows && run.model.has(target, Effect.LOADS_JOBS))
-                && !run.model.has(target, Effect.INTERFERES)
-                && !run.model.effects.runsGivenSql(target);
-    }
-
     private List<State.Result> sent(Invocation invocation, Member target, State entry) {
         State state = run.model.has(target, Effect.MAY_COMMIT)
-                ? run.mayCommit(entry, Gap.mayCommit("a statement of " + Gap.name(target)))
+                ? run.ends.mayCommit(entry, Gap.mayCommit("a statement of " + Gap.name(target)))
                 : entry;
         State failed = state.updateAll(Transaction::restarted);
         invocation.frame().exits().raise(failed, Thrown.OF_DATABASE);
         run.model.thrownBy(target).forEach(type -> invocation.frame().exits().raise(failed, Thrown.anyOf(type)));
         return opaque(invocation, target, state);
-    }
-
-    /** Whether a callee has a part in the proof, apart from the statements that it sends. */
-    private boolean matters(Invocation invocation, Member target, State state) {
-        TransactionModel model = run.model;
-        List<Statement> code =
-                target.method().body().map(Statement.Block::statements).orElse(List.of());
-        boolean isTested = !model.module()
-                        .isThrown(
-                                target.isConstructor()
-                                        ? target.className()
-                                        : model.callee(target).result())
-                && invocation
-                        .positions()
-                        .anyMatch(i -> invocation.arguments().get(i).constant().mayTellResult()
-                                && !(invocation.call().arguments().get(i) instanceof Expression.Value));
-        boolean givesClaim = !model.claims(target)
-                && !invocation.name().equals(BodySyntax.CONSTRUCTOR)
-                && !isGetter(invocation, target)
-                && (model.types.holdsClaims(invocation.type())
-                        || (!target.method().isVoid() && model.claimMethods().areReachedFrom(target)));
-        boolean hasSites = !invocation.sites().isEmpty()
-                || !invocation.frame().call().sites().isEmpty();
-        boolean isInUse = state.isInTransaction() || hasSites;
-        return run.goal.isReachedFrom(target)
-                || run.goal.needs(target, state)
-                || givesClaim
-                || (invocation.operands().stream().anyMatch(run.rows::matters) && !isGetter(invocation, target))
-                || (run.goal.followsDatabase()
-                        && ((hasSites && model.has(target, Effect.DATABASE))
-                                || (isInUse && isTested)
-                                || (hasSites && run.goal.needsStores())
-                                || (!code.isEmpty() && code.get(code.size() - 1) instanceof Statement.Throw)
-                                || StatementApis.keepsConnection(
-                                        model.callee(target).result())
-                                || invocation.operands().stream()
-                                        .anyMatch(each -> each.closure().isPresent()
-                                                || !each.connection().isNone()
-                                                || !each.handle().prepared().isEmpty())));
-    }
-
-    private static boolean isGetter(Invocation invocation, Member target) {
-        return invocation.arguments().isEmpty()
-                && Trees.onlyResult(target.method())
-                        .filter(each -> !Trees.nameOf(each).isEmpty())
-                        .isPresent();
     }
 
     private List<State.Result> body(Invocation invocation, Member target, State entry) {
@@ -315,25 +197,27 @@ record SourceCalls(Interpreter run) {
         if (!target.hasBody() || target.isCompiled()) {
             return opaque(invocation, target, entry);
         }
-        Gap limit = run.limitFor(target).orElse(null);
+        Gap limit = run.stack.limitFor(target).orElse(null);
         if (limit != null) {
             if (run.goal.isReachedFrom(target)
-                    || (run.goal.needsStores()
+                    || (run.tracker.stores().isPresent()
                             && invocation.operands().stream()
                                     .anyMatch(each -> each.object() instanceof RowValue.Whole))) {
-                run.goal.giveUp(run.root(frame, call), limit, invocation);
+                run.hooks.sites.giveUp(frame.root(call), limit, invocation);
             }
             return opaque(
-                    invocation, target, run.model.has(target, Effect.DATABASE) ? run.mayCommit(entry, limit) : entry);
+                    invocation,
+                    target,
+                    run.model.has(target, Effect.DATABASE) ? run.ends.mayCommit(entry, limit) : entry);
         }
         State state = run.database.changeEntity(frame, call, invocation.receiver(), invocation.operands(), entry);
         Frame.Call callee = new Frame.Call(
-                run.model.graph.body(target),
-                run.place(frame, call.span(), target),
+                run.model.graph().body(target),
+                run.stack.place(frame, call.span(), target),
                 call.name().equals(BodySyntax.CONSTRUCTOR)
                         ? invocation.receiver().holding(null)
                         : invocation.receiver(),
-                Optional.of(run.root(frame, call)),
+                Optional.of(frame.root(call)),
                 ClaimId.union(frame.call().sites(), invocation.sites()),
                 Stream.concat(frame.call().callers().stream(), Stream.of(new Position(frame.member(), call.span())))
                         .toList());
@@ -355,27 +239,29 @@ record SourceCalls(Interpreter run) {
                 invocation.call(),
                 invocation.receiver(),
                 invocation.operands(),
-                run.escape(frame, invocation.arguments(), entry));
+                run.detached.escape(frame, invocation.arguments(), entry));
         state = run.handles.handOver(invocation, state);
         boolean queries = run.model.has(target, Effect.DATABASE);
         run.skippedCallees += queries ? 1 : 0;
         if (run.followsRows && run.model.has(target, Effect.LOADS_JOBS)) {
-            state = run.loaded.add(frame, invocation.span(), Mark.Loaded.How.POSSIBLY, state);
+            state = run.tracker.loaded().add(frame, invocation.span(), Mark.Loaded.How.POSSIBLY, state);
         }
         if (target.isCompiled() && queries) {
-            state = run.mayCommit(state, Gap.UNFOLLOWED);
+            state = run.ends.mayCommit(state, Gap.UNFOLLOWED);
         }
-        if (!isGetter(invocation, target)) {
+        if (!CalleeSelection.isGetter(invocation, target)) {
             run.failures.ofMethod(frame, target, state);
         }
         State.Result result = run.libraries.derived(invocation, state);
-        if (!target.isCompiled() && !target.method().isVoid() && run.model.buffers.areReadBy(target)) {
+        if (!target.isCompiled()
+                && !target.method().isVoid()
+                && run.model.buffers().areReadBy(target)) {
             result = result.with(result.value().ofEarlierJob());
         }
         boolean findsJobs = queries
                 && result.value().claims().isEmpty()
                 && !target.method().isVoid()
-                && (run.model.has(target, Effect.READS_JOBS) || run.model.sql.mayLeadToJob(invocation.type()));
+                && (run.model.has(target, Effect.READS_JOBS) || run.model.sql().mayLeadToJob(invocation.type()));
         return List.of(
                 queries ? result.with(Handles.loaded(frame, result.value()).asCandidate(findsJobs)) : result);
     }
@@ -385,7 +271,7 @@ record SourceCalls(Interpreter run) {
         Callee callee = run.model.callee(target);
         Frame frame = invocation.frame();
         StaticType type = invocation.type();
-        ClaimTypes.Count count = run.model.types.of(type);
+        ClaimTypes.Count count = run.model.types().of(type);
         if (!run.model.claims(target) || callee.isVoid()) {
             return results;
         }
@@ -402,7 +288,7 @@ record SourceCalls(Interpreter run) {
                     run.keys.claimed(each.value().claims(), invocation.arguments());
                     State state = run.ownClaims.returned(
                             each.value().claims().iterator().next(),
-                            run.loaded.add(frame, invocation.span(), Mark.Loaded.How.ITSELF, each.state()));
+                            run.tracker.loaded().add(frame, invocation.span(), Mark.Loaded.How.ITSELF, each.state()));
                     for (Expression key : invocation.call().arguments()) {
                         for (LocalVariable variable :
                                 frame.syntax().variable(key).stream().toList()) {
@@ -418,7 +304,7 @@ record SourceCalls(Interpreter run) {
                                             given.isContainer() || given.name().endsWith("[]")));
                         }
                     }
-                    return run.goal.claimed(state.giving(each.value()));
+                    return run.hooks.claims.claimed(state.giving(each.value()));
                 })
                 .toList();
     }

@@ -59,6 +59,15 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
         return merge(states, State::key, State::join);
     }
 
+    /** Returns the states in which a test may have some result. */
+    static List<State> where(List<Result> tests, boolean truth) {
+        return of(tests.stream().filter(each -> each.value().mayBe(truth)).toList());
+    }
+
+    static List<State> of(List<Result> results) {
+        return results.stream().map(Result::state).toList();
+    }
+
     private static <T> List<T> merge(List<T> all, Function<T, Object> key, BiFunction<T, T, T> join) {
         if (all.size() < 2) {
             return all;
@@ -70,6 +79,11 @@ record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark
 
     Result giving(Tracked value) {
         return new Result(this, value);
+    }
+
+    /** Returns the result of a test that has gone one way. */
+    Result giving(boolean truth) {
+        return giving(Tracked.UNKNOWN.is(Constant.of(truth)));
     }
 
     State at(Frame frame, Span code) {

@@ -27,13 +27,13 @@ record StatementInterpreter(Interpreter run) {
 
     List<State> run(Frame frame, Statement statement, List<State> states) {
         Budget.spend(10 + 10L * states.size());
-        if (run.goal.isLost()) {
+        if (run.hooks.sites.isLost()) {
             return List.of();
         }
         // Without this, each statement would make all later states larger.
         Predicate<State.Slot> isDead = slot -> statement.span().contains(slot.at())
                 && (slot.name().isEmpty()
-                        ? !run.model.sql.isBound(frame.member(), slot.at())
+                        ? !run.model.sql().isBound(frame.member(), slot.at())
                         : statement instanceof Statement.Block || statement instanceof Statement.Try);
         return run(frame, statement, states, UNLABELLED).stream()
                 .map(state -> state.without(frame.call().id(), isDead))
@@ -52,16 +52,16 @@ record StatementInterpreter(Interpreter run) {
         } else if (statement instanceof Statement.Try attempt) {
             return attempt(frame, attempt, states);
         } else if (statement instanceof Statement.Choose choose) {
-            return states(choose(frame, choose.selector(), choose.cases(), states, false));
+            return State.of(choose(frame, choose.selector(), choose.cases(), states, false));
         } else if (statement instanceof Statement.Labeled labeled) {
             List<State> ends = run(frame, labeled.body(), states, both(labels, List.of(labeled.label())));
-            return State.merge(both(ends, states(frame.exits().take(Exits.Kind.BREAK, List.of(labeled.label())))));
+            return State.merge(both(ends, State.of(frame.exits().take(Exits.Kind.BREAK, List.of(labeled.label())))));
         } else if (statement instanceof Statement.Local local) {
             return State.merge(values(frame, local.initializer(), states).stream()
                     .map(each -> declare(frame, local, each))
                     .toList());
         } else if (statement instanceof Statement.Run code) {
-            List<State> ends = states(values(frame, Optional.of(code.expression()), states));
+            List<State> ends = State.of(values(frame, Optional.of(code.expression()), states));
             // Assertions are off unless somebody switches them on.
             boolean asserts = code.span().start() < code.expression().span().start()
                     && frame.member()
@@ -123,8 +123,8 @@ record StatementInterpreter(Interpreter run) {
         Optional<Statement> next = Optional.of(first);
         while (next.orElse(null) instanceof Statement.If branch) {
             List<State.Result> tests = values(frame, Optional.of(branch.condition()), states);
-            ends.addAll(run(frame, branch.then(), where(tests, true)));
-            states = where(tests, false);
+            ends.addAll(run(frame, branch.then(), State.where(tests, true)));
+            states = State.where(tests, false);
             next = branch.otherwise();
         }
         ends.addAll(next.isPresent() ? run(frame, next.get(), states) : states);
@@ -136,8 +136,8 @@ record StatementInterpreter(Interpreter run) {
         List<State> ends = new ArrayList<>();
         UnaryOperator<List<State>> test = states -> {
             List<State.Result> tests = values(frame, loop.condition(), states);
-            ends.addAll(loop.condition().isPresent() ? where(tests, false) : List.of());
-            return where(tests, true);
+            ends.addAll(loop.condition().isPresent() ? State.where(tests, false) : List.of());
+            return State.where(tests, true);
         };
         if (loop.over().isPresent()) {
             for (State.Result each : values(frame, loop.over(), entry)) {
@@ -164,7 +164,7 @@ record StatementInterpreter(Interpreter run) {
                         List<State> states =
                                 round(frame, loop, loop.conditionFirst() ? test.apply(head) : head, labels);
                         for (Expression update : loop.after()) {
-                            states = states(values(frame, Optional.of(update), states));
+                            states = State.of(values(frame, Optional.of(update), states));
                         }
                         return loop.conditionFirst() ? states : test.apply(states);
                     });
@@ -176,13 +176,13 @@ record StatementInterpreter(Interpreter run) {
                 .isPresent()) {
             ends.forEach(state -> frame.exits().raise(state, Thrown.ANY_UNCHECKED));
         }
-        ends.addAll(states(frame.exits().take(Exits.Kind.BREAK, UNLABELLED)));
+        ends.addAll(State.of(frame.exits().take(Exits.Kind.BREAK, UNLABELLED)));
         frame.exits().all().forEach(outer.exits()::add);
         return State.merge(ends);
     }
 
     private List<State> visitBatch(Frame frame, Statement.Loop loop, State.Result rows, List<String> labels) {
-        return states(new RowCalls(run)
+        return State.of(new RowCalls(run)
                 .forEach(
                         rows.value(),
                         rows.state(),
@@ -218,7 +218,7 @@ record StatementInterpreter(Interpreter run) {
 
     private List<State> round(Frame frame, Statement.Loop loop, List<State> states, List<String> labels) {
         return State.merge(
-                both(run(frame, loop.body(), states), states(frame.exits().take(Exits.Kind.CONTINUE, labels))));
+                both(run(frame, loop.body(), states), State.of(frame.exits().take(Exits.Kind.CONTINUE, labels))));
     }
 
     /** Runs a switch statement or expression. */
@@ -231,11 +231,15 @@ record StatementInterpreter(Interpreter run) {
                     .filter(each -> selected.value().constant().isKnown()
                             && each.labels().stream().anyMatch(label -> KnownValues.matches(selected.value(), label)))
                     .findFirst();
-            List<State> unmatched = run.tests.selecting(
-                    frame,
-                    selected,
-                    cases.stream().flatMap(each -> each.labels().stream()).toList(),
-                    false);
+            List<State> unmatched = run.tracker
+                    .tests()
+                    .selecting(
+                            frame,
+                            selected,
+                            cases.stream()
+                                    .flatMap(each -> each.labels().stream())
+                                    .toList(),
+                            false);
             List<State> open = List.of();
             for (Statement.Case each : cases) {
                 State start = selected.state();
@@ -246,7 +250,7 @@ record StatementInterpreter(Interpreter run) {
                         match.isEmpty() || BodySyntax.position(match.stream().toList(), each) == 0;
                 List<State> starts = each.labels().isEmpty()
                         ? unmatched
-                        : run.tests.selecting(frame, start.giving(selected.value()), each.labels(), true);
+                        : run.tracker.tests().selecting(frame, start.giving(selected.value()), each.labels(), true);
                 open = all(frame, each.body(), State.merge(enters ? both(open, starts) : open));
                 if (each.arrow()) {
                     ends.addAll(open);
@@ -364,14 +368,6 @@ record StatementInterpreter(Interpreter run) {
                 .flatMap(state -> code.map(each -> run.expressions.evaluate(frame, each, state).stream())
                         .orElseGet(() -> Stream.of(state.giving(Tracked.UNKNOWN))))
                 .toList());
-    }
-
-    static List<State> where(List<State.Result> tests, boolean truth) {
-        return states(tests.stream().filter(each -> each.value().mayBe(truth)).toList());
-    }
-
-    static List<State> states(List<State.Result> results) {
-        return results.stream().map(State.Result::state).toList();
     }
 
     private static <T> List<T> both(List<T> one, List<T> other) {

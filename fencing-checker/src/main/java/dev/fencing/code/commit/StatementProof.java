@@ -6,6 +6,7 @@ import dev.fencing.table.RowLock;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -28,15 +29,17 @@ final class StatementProof extends RowProof {
     }
 
     @Override
-    boolean isSite(Member in, Span code) {
-        return calls.contains(code) && in.equals(member);
+    Optional<Site> siteAt(Member in, Span code) {
+        return calls.contains(code) && in.equals(member)
+                ? Optional.of(new Site(code, in, code, "", false))
+                : Optional.empty();
     }
 
     /**
      * Like any other write, it must take its values from checked claims only, and keep their locks until it commits.
      */
     @Override
-    public State execute(Execution execution, State before) {
+    public State execute(SiteExecution execution, State before) {
         State state = before;
         for (Site site : execution.sites()) {
             met(site);
@@ -49,11 +52,11 @@ final class StatementProof extends RowProof {
     }
 
     @Override
-    public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
-        SourceCalls.Invocation call = statement.call();
+    public void sent(Sent statement, Rows rows, State state) {
+        Invocation call = statement.call();
         if (needsRow && !call.sites().isEmpty()) {
             RowLock weakest = statement.texts().stream()
-                    .map(text -> lockOf(statement, text, result.state()))
+                    .map(text -> lockOf(statement, text, rows, state))
                     .min(Comparator.naturalOrder())
                     .orElse(RowLock.NONE);
             lock = Collections.min(List.of(lock, weakest));
@@ -62,19 +65,15 @@ final class StatementProof extends RowProof {
             // A helper executes the SQL that it is given, and its bindings are not followed.
             call.frame().call().sites().forEach(site -> fail(site, Gap.UNFOLLOWED));
         }
-        return result;
     }
 
-    private RowLock lockOf(Sent statement, ExecutedSql.Sql text, State state) {
+    private RowLock lockOf(Sent statement, ExecutedSql.Sql text, Rows rows, State state) {
         return text.role().rowWrite().stream()
-                .flatMap(write -> statement
-                        .run()
-                        .rows
-                        .withKey(
-                                model.sql.tableOf(write.table()),
-                                statement.values(text, write.key(), state),
-                                statement.connection(),
-                                state))
+                .flatMap(write -> rows.withKey(
+                        model.sql().tableOf(write.table()),
+                        statement.values(text, write.key(), state),
+                        statement.connection(),
+                        state))
                 .map(row -> state.row(row).orElseThrow().lock())
                 .max(Comparator.naturalOrder())
                 .orElse(RowLock.NONE);

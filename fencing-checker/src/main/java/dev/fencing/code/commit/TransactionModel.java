@@ -3,11 +3,8 @@ package dev.fencing.code.commit;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.dataflow.EpochResults;
 import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
@@ -15,7 +12,6 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
@@ -23,7 +19,6 @@ import dev.fencing.code.tree.TypeParameter;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
-import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.HashMap;
 import java.util.List;
@@ -39,32 +34,70 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionModel {
 
-    final CallGraph graph;
-    final ExecutedSql sql;
-    final ClaimTypes types;
-    final KeyFields keyFields;
-    final Buffers buffers;
-    final EarlierValues earlierValues = new EarlierValues(this);
-    final LongCalls longCalls = new LongCalls();
-    final Effects effects = new Effects(this);
-    final JobLoads jobLoads = new JobLoads(this);
-    final JavaChecks javaChecks = new JavaChecks(this);
-    final KotlinExceptions kotlin = new KotlinExceptions(this);
-    private final Map<Member, ProxyAdvice> advice = new HashMap<>();
+    private final CallGraph graph;
+    private final ExecutedSql sql;
+    private final SpringModel spring;
+    private final ClaimTypes types;
+    private final KeyFields keyFields;
+    private final Buffers buffers;
+    private final Effects effects;
+    private final JobLoads jobLoads = new JobLoads(this);
+    private final KotlinExceptions kotlin = new KotlinExceptions(this);
+
     private final Map<Member, Boolean> inTransaction = new HashMap<>();
     private final Map<Member, Boolean> beginning = new HashMap<>();
     private final Map<Member, Gap> limits = new HashMap<>();
-    private @Nullable Wiring wiring;
+
     private @Nullable ClaimMethods claimMethods;
 
-    /** {@code entities} declares the entities of the tables in {@code declarations}. */
-    public TransactionModel(
-            Declarations declarations, Declarations entities, MethodSummaries summaries, DeclaredSql declaredSql) {
-        this.graph = CallGraph.of(declaredSql.module());
-        this.sql = new ExecutedSql(declarations, entities, summaries, declaredSql);
+    /**
+     * {@code reachesJavaCheck} selects the methods that lead to a claim check in Java, which only the interpreter can
+     * find.
+     */
+    TransactionModel(CallGraph graph, ExecutedSql sql, Predicate<Member> reachesJavaCheck) {
+        this.graph = graph;
+        this.sql = sql;
+        this.spring = new SpringModel(graph, sql);
         this.types = new ClaimTypes(graph.module());
         this.keyFields = new KeyFields(this);
         this.buffers = new Buffers(this);
+        this.effects = new Effects(this, reachesJavaCheck);
+    }
+
+    CallGraph graph() {
+        return graph;
+    }
+
+    ExecutedSql sql() {
+        return sql;
+    }
+
+    SpringModel spring() {
+        return spring;
+    }
+
+    ClaimTypes types() {
+        return types;
+    }
+
+    KeyFields keyFields() {
+        return keyFields;
+    }
+
+    Buffers buffers() {
+        return buffers;
+    }
+
+    Effects effects() {
+        return effects;
+    }
+
+    JobLoads jobLoads() {
+        return jobLoads;
+    }
+
+    KotlinExceptions kotlin() {
+        return kotlin;
     }
 
     /** Takes note of the members of a file that the check has evaluated. */
@@ -77,10 +110,6 @@ public final class TransactionModel {
         return Optional.ofNullable(limits.get(member)).map(limit -> "It may be correct, but " + limit.problem() + ".");
     }
 
-    public JavaChecks javaChecks() {
-        return javaChecks;
-    }
-
     void limitedIn(Member member, Gap limit) {
         limits.putIfAbsent(member, limit);
     }
@@ -89,38 +118,12 @@ public final class TransactionModel {
         return graph.module();
     }
 
-    Wiring wiring() {
-        if (wiring == null) {
-            wiring = new Wiring(graph, sql);
-        }
-        return wiring;
-    }
-
     Callee callee(Member member) {
         return module().methods().callee(member);
     }
 
     boolean claims(Member method) {
         return new EpochResults(module()).isClaimMethod(method);
-    }
-
-    ProxyAdvice advice(Member method) {
-        Aspects aspects = module().shared(Aspects.class, "", () -> new Aspects(graph));
-        return advice.computeIfAbsent(method, key -> new ProxyReader(graph, method).read(aspects));
-    }
-
-    /** Whether a call passes a proxy that matters. */
-    Passage passage(Member caller, Expression.Call call, Member callee) {
-        return advice(callee).isPresent() ? proxies().ofCall(caller, call, callee) : Passage.NEVER;
-    }
-
-    /** The same for all calls of a method. */
-    Passage passage(Member method) {
-        return advice(method).isPresent() ? proxies().ofAllCalls(method) : Passage.NEVER;
-    }
-
-    AfterCommit afterCommit() {
-        return module().shared(AfterCommit.class, "", () -> new AfterCommit(this));
     }
 
     ClaimMethods claimMethods() {
@@ -134,7 +137,7 @@ public final class TransactionModel {
     List<StatementRole> statementsIn(Member member) {
         TypedBody body = graph.body(member);
         return Stream.concat(
-                        sql.declared.isDeclaration(member) ? sql.declared.of(member).stream() : Stream.empty(),
+                        sql.declared().isDeclaration(member) ? sql.declared().of(member).stream() : Stream.empty(),
                         body.syntax().calls().stream()
                                 .filter(call -> !member.isCompiled()
                                         && body.targets(call).isEmpty()
@@ -142,10 +145,6 @@ public final class TransactionModel {
                                 .flatMap(call -> sql.of(body, call, List.of()).stream()))
                 .map(ExecutedSql.Sql::role)
                 .toList();
-    }
-
-    Proxies proxies() {
-        return Proxies.of(graph);
     }
 
     Links links() {
@@ -180,7 +179,8 @@ public final class TransactionModel {
         return all.stream().noneMatch(Member::hasBody)
                 ? all
                 : all.stream()
-                        .filter(each -> each.hasBody() || !sql.declared.of(each).isEmpty())
+                        .filter(each ->
+                                each.hasBody() || !sql.declared().of(each).isEmpty())
                         .toList();
     }
 
@@ -294,8 +294,8 @@ public final class TransactionModel {
     boolean mayBeginAround(Member member, Expression.Call call) {
         TypedBody body = graph.body(member);
         BodySyntax syntax = body.syntax();
-        return advice(member).transaction().isPresent()
-                || advice(member).isJdbiTransaction()
+        return spring.advice(member).transaction().isPresent()
+                || spring.advice(member).isJdbiTransaction()
                 || syntax.calls().stream().anyMatch(each -> sql.controls(body, each))
                 || (syntax.isReference(call) && mayBegin(member))
                 || syntax.enclosingClosures(call)

@@ -63,7 +63,7 @@ final class Wiring {
 
     /** Whether a mapper may return no real update count. */
     boolean mayBatch(Member method) {
-        return mayBatch && !sql.declared.isRepository(method.className());
+        return mayBatch && !sql.declared().isRepository(method.className());
     }
 
     /** Whether a call may run a lambda, or a method of a local or anonymous class. Those are not among its targets. */
@@ -75,7 +75,7 @@ final class Wiring {
                 () -> !Trees.nameOf(body.receiver(call)).equals("super")
                         && !call.name().equals(BodySyntax.CONSTRUCTOR)
                         && body.targets(call).stream()
-                                .filter(each -> !sql.declared.isDeclaration(each))
+                                .filter(each -> !sql.declared().isDeclaration(each))
                                 .anyMatch(each -> isOverriddenLocally(each)
                                         || (!each.hasBody() && mayBeLambda(body, call, each.className()))));
     }
@@ -113,8 +113,8 @@ final class Wiring {
             boolean looksUp = !body.targets(call).isEmpty()
                     || types.stream()
                             .anyMatch(type -> Transactions.joins(type)
-                                    || sql.declared.isRepository(type)
-                                    || sql.declared.isMapper(type));
+                                    || sql.declared().isRepository(type)
+                                    || sql.declared().isMapper(type));
             return looksUp
                     && types.stream().noneMatch(StatementApis::hasOwnConnections)
                     && !leavesTransaction(body.owner(call), body.targets(call))

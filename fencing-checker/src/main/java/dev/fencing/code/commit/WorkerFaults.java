@@ -26,13 +26,15 @@ public final class WorkerFaults {
      */
     public record Fault(Rule rule, Position at, Position statement, TableName table, String message, String fix) {}
 
+    private final Prover prover;
     private final TransactionModel model;
     private final Declarations declarations;
     private final Map<Member, List<Fault>> found = new HashMap<>();
     private @Nullable Set<Member> aboveLongClaims;
 
-    public WorkerFaults(TransactionModel model, Declarations declarations) {
-        this.model = model;
+    WorkerFaults(Prover prover, Declarations declarations) {
+        this.prover = prover;
+        this.model = prover.model();
         this.declarations = declarations;
     }
 
@@ -55,7 +57,7 @@ public final class WorkerFaults {
         if (declarations.claims().isEmpty()
                 || !member.hasBody()
                 || member.isCompiled()
-                || !model.effects.reachesCheck(member)) {
+                || !model.effects().reachesCheck(member)) {
             return List.of();
         }
         return found.computeIfAbsent(
@@ -74,7 +76,7 @@ public final class WorkerFaults {
                 || onlyForwards(member, goal)) {
             return Stream.empty();
         }
-        return Interpreter.run(model, goal, member, model.passage(member))
+        return prover.run(goal, member, model.spring().passage(member))
                 ? goal.followUps(member)
                 : limit(member, "the jobs that it enqueues depend on its claim check");
     }
@@ -103,7 +105,7 @@ public final class WorkerFaults {
                 .filter(link -> goal.isReachedFrom(link.callee()))
                 .toList();
         return !model.mayBegin(member)
-                && !model.effects.hasItself(member, Effect.DATABASE)
+                && !model.effects().hasItself(member, Effect.DATABASE)
                 && calls.stream()
                         .filter(link -> model.has(link.callee(), Effect.ENQUEUES))
                         .allMatch(link -> model.has(link.callee(), Effect.CHECKS)
@@ -116,7 +118,7 @@ public final class WorkerFaults {
             return Stream.empty();
         }
         RolledBackClaims goal = new RolledBackClaims(model, this::repeatsEpochs);
-        return Interpreter.run(model, goal, member, model.passage(member))
+        return prover.run(goal, member, model.spring().passage(member))
                 ? goal.faults.stream()
                 : limit(member, "it uses its claim after a rollback");
     }
@@ -140,7 +142,7 @@ public final class WorkerFaults {
     private boolean repeatsEpochs(ClaimTable table) {
         return !table.hasTicket()
                 && declarations
-                        .claim(model.sql.tableOf(table))
+                        .claim(model.sql().tableOf(table))
                         .filter(each -> SharedCounters.in(model.module(), declarations)
                                 .nextValues()
                                 .containsKey(each.epochColumn()))

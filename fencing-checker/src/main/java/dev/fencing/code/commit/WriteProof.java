@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** What one run of a method finds out about the writes that it reaches. */
-final class WriteProof implements Goal {
+final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingListener, SkippedCallListener {
 
     final Set<Site> met = new HashSet<>();
     final Map<Site, Gap> faults = new HashMap<>();
@@ -95,7 +95,7 @@ final class WriteProof implements Goal {
     }
 
     @Override
-    public State execute(Execution execution, State before) {
+    public State execute(SiteExecution execution, State before) {
         Frame frame = execution.frame();
         findMismatches(frame, execution.root(), execution.at(), execution.values(), execution::roles);
         Set<ClaimId> seen = execution.values().has(Tracked.Taint.CANDIDATE) ? Set.of(ClaimId.CANDIDATES) : Set.of();
@@ -124,15 +124,15 @@ final class WriteProof implements Goal {
 
     /** A helper may execute the SQL that it is given. */
     @Override
-    public void handedOver(SourceCalls.Invocation call) {
+    public void handedOver(Invocation call) {
         Frame frame = call.frame();
-        if (!call.targets().isEmpty() && model.effects.checksInOwnWrite(frame.member())) {
+        if (!call.targets().isEmpty() && model.effects().checksInOwnWrite(frame.member())) {
             findMismatches(
                     frame,
-                    frame.call().root().orElse(call.span()),
+                    frame.root(call.call()),
                     call.span(),
                     Tracked.from(call.operands()),
-                    () -> model.sql.passedTo(frame.member(), call.span()));
+                    () -> model.sql().passedTo(frame.member(), call.span()));
         }
     }
 
@@ -160,7 +160,7 @@ final class WriteProof implements Goal {
      * The callee's own proof tells apart the claims that it is given, but cannot know where its other values are from.
      */
     @Override
-    public void giveUp(Span root, Gap limit, SourceCalls.Invocation call) {
+    public void giveUp(Span root, Gap limit, Invocation call) {
         abandoned.putIfAbsent(root, limit);
         if (!isUnclaimed(call.receiver())
                 || !IntStream.range(0, call.arguments().size())
@@ -173,7 +173,7 @@ final class WriteProof implements Goal {
         return value.claims().isEmpty() && value.closure().isEmpty();
     }
 
-    private boolean isWholeClaim(SourceCalls.Invocation call, int position) {
+    private boolean isWholeClaim(Invocation call, int position) {
         Tracked value = call.arguments().get(position);
         return value.claims().size() == 1
                 && call.arguments().size() == call.call().arguments().size()
@@ -184,10 +184,10 @@ final class WriteProof implements Goal {
                 && value.closure().isEmpty()
                 && model.targets(call.body(), call.call()).stream().allMatch(target -> {
                     List<Parameter> parameters = target.method().parameters();
-                    TypedBody body = model.graph.body(target);
+                    TypedBody body = model.graph().body(target);
                     return parameters.size() == call.arguments().size()
                             && model.callee(target).epochs().isEmpty()
-                            && model.types.holdsClaims(body.typeOf(parameters.get(position)));
+                            && model.types().holdsClaims(body.typeOf(parameters.get(position)));
                 });
     }
 

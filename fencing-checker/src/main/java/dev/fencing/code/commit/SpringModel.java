@@ -1,0 +1,54 @@
+package dev.fencing.code.commit;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What Spring does around the methods of a program. Nothing is computed before a proof asks for it. */
+final class SpringModel {
+
+    private final CallGraph graph;
+    private final ExecutedSql sql;
+    private final Map<Member, ProxyAdvice> advice = new HashMap<>();
+    private @Nullable Wiring wiring;
+
+    SpringModel(CallGraph graph, ExecutedSql sql) {
+        this.graph = graph;
+        this.sql = sql;
+    }
+
+    Wiring wiring() {
+        if (wiring == null) {
+            wiring = new Wiring(graph, sql);
+        }
+        return wiring;
+    }
+
+    ProxyAdvice advice(Member method) {
+        Aspects aspects = graph.module().shared(Aspects.class, "", () -> new Aspects(graph));
+        return advice.computeIfAbsent(method, key -> new ProxyReader(graph, method).read(aspects));
+    }
+
+    /** Whether a call passes a proxy that matters. */
+    Passage passage(Member caller, Expression.Call call, Member callee) {
+        return advice(callee).isPresent() ? proxies().ofCall(caller, call, callee) : Passage.NEVER;
+    }
+
+    /** The same for all calls of a method. */
+    Passage passage(Member method) {
+        return advice(method).isPresent() ? proxies().ofAllCalls(method) : Passage.NEVER;
+    }
+
+    AfterCommit afterCommit() {
+        return graph.module().shared(AfterCommit.class, "", () -> new AfterCommit(graph, this));
+    }
+
+    Proxies proxies() {
+        return Proxies.of(graph);
+    }
+}
