@@ -1,6 +1,6 @@
 package dev.fencing.code;
 
-import dev.fencing.code.commit.OtherModules;
+import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.resolve.Names;

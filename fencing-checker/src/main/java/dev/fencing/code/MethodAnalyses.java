@@ -1,7 +1,7 @@
 package dev.fencing.code;
 
 import dev.fencing.code.checks.file.DeclaredSql;
-import dev.fencing.code.commit.TransactionProofs;
+import dev.fencing.code.commit.goals.TransactionProofs;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.rule.check.UpdateCountRules;

@@ -22,7 +22,7 @@ import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.classpath.ClassPath;
-import dev.fencing.code.commit.OtherModules;
+import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -6,7 +6,7 @@ import com.sun.tools.javac.api.MultiTaskListener;
 import com.sun.tools.javac.util.Context;
 import com.sun.tools.javac.util.JCDiagnostic;
 import com.sun.tools.javac.util.Log;
-import dev.fencing.code.commit.OtherModules;
+import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CheckResult;

@@ -6,7 +6,7 @@ import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
-import dev.fencing.code.commit.WorkerFaults;
+import dev.fencing.code.commit.goals.WorkerFaults;
 import dev.fencing.code.paths.StoredStatements;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.SourceFile;

@@ -1,6 +1,6 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.commit.TransactionProofs;
+import dev.fencing.code.commit.goals.TransactionProofs;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -5,7 +5,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.HeldRows;
+import dev.fencing.code.commit.goals.HeldRows;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.OrmAnalysis;

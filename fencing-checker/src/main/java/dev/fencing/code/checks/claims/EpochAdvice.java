@@ -5,7 +5,7 @@ import dev.fencing.code.checks.advice.Initiators;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.checks.file.DeclaredSql;
-import dev.fencing.code.commit.TransactionModel;
+import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.resolve.EpochTypes;

@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.HeldRows;
+import dev.fencing.code.commit.goals.HeldRows;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;

@@ -3,7 +3,7 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.JavaChecks;
+import dev.fencing.code.commit.goals.JavaChecks;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;

@@ -7,7 +7,7 @@ import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.entities.OrmRules.Fault;
 import dev.fencing.code.checks.entities.OrmWrites;
 import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.commit.CheckedWrites;
+import dev.fencing.code.commit.goals.CheckedWrites;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Contexts;

@@ -1,0 +1,41 @@
+package dev.fencing.code.commit.claimcheck;
+
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Remembers the fields of the objects that the code has built around an epoch, so that {@code new Claim(id,
+ * epoch).id()} is known to be {@code id}.
+ */
+public final class BuiltObjects {
+
+    /** The fields of each object, by its origin. */
+    private final Map<Integer, Map<Identity.Step, Identity>> built = new HashMap<>();
+
+    /** Returns the name of a part of a value. */
+    public Identity then(Identity whole, Identity.Step step) {
+        Map<Identity.Step, Identity> fields =
+                whole.path().isEmpty() ? built.getOrDefault(whole.origin(), Map.of()) : Map.of();
+        return fields.getOrDefault(step, whole.then(step));
+    }
+
+    /** A field that two paths fill differently has neither of their values. */
+    void fill(int place, KnownField field, Tracked value) {
+        Identity unknown = Identity.at(-place);
+        built.computeIfAbsent(place, key -> new HashMap<>())
+                .merge(
+                        Identity.Step.of(field),
+                        value.identity().orElse(unknown),
+                        (one, other) -> one.equals(other) ? one : unknown);
+    }
+
+    /** Whether a value, or a field of the object that it comes from, was obtained at a place. */
+    boolean dependsOn(Identity value, int place) {
+        return value.dependsOn(place)
+                || built.getOrDefault(value.origin(), Map.of()).values().stream()
+                        .anyMatch(field -> field.dependsOn(place));
+    }
+}

@@ -1,0 +1,81 @@
+package dev.fencing.code.commit.claimcheck;
+
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Span;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The methods that one run has entered, and the numbers of the places that it has seen in them. */
+public final class CallStack {
+
+    public static final int MAX_DEPTH = 40;
+
+    private static final Gap TOO_DEEP = new Gap(
+            "the proof of its transaction has exceeded the limit of " + MAX_DEPTH + " levels of calls",
+            "Begin the transaction nearer to the claim check and the writes.");
+
+    private record CodePlace(int context, Span at, @Nullable Object target) {}
+
+    private final TransactionModel model;
+    private final Member first;
+    private final Map<CodePlace, Integer> places = new HashMap<>();
+    private final List<Member> active = new ArrayList<>();
+
+    public CallStack(TransactionModel model, Member first) {
+        this.model = model;
+        this.first = first;
+    }
+
+    /** Returns the method at which the run starts. */
+    public Member first() {
+        return first;
+    }
+
+    public void enter(Member method) {
+        active.add(method);
+    }
+
+    public void leave() {
+        active.remove(active.size() - 1);
+    }
+
+    public boolean isInClaimMethod() {
+        return active.stream().anyMatch(model::claims);
+    }
+
+    /** Whether a call is in a claim method, or is the call of one. */
+    boolean belongsToClaim(Invocation call) {
+        return isInClaimMethod() || call.targets().stream().anyMatch(model::claims);
+    }
+
+    /** Returns the methods that are running, outermost first. */
+    public List<Member> active() {
+        return active;
+    }
+
+    /** Returns why one more call of a method is not followed. A helper may be nested in its own callback. */
+    public Optional<Gap> limitFor(Member member) {
+        return active.size() > MAX_DEPTH
+                ? Optional.of(TOO_DEEP)
+                : Optional.of(Gap.UNFOLLOWED).filter(any -> Collections.frequency(active, member) > 1);
+    }
+
+    /** Numbers a place in the code, separately for each chain of calls that leads there. */
+    public int place(Frame frame, Span at) {
+        return places.computeIfAbsent(new CodePlace(frame.context(), at, null), key -> places.size() + 1);
+    }
+
+    /** The same for one of several things at that place, such as the methods that a call may run. */
+    public int place(Frame frame, Span at, Object target) {
+        return places.computeIfAbsent(new CodePlace(frame.context(), at, target), key -> places.size() + 1);
+    }
+}

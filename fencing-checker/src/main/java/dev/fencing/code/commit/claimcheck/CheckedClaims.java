@@ -1,0 +1,116 @@
+package dev.fencing.code.commit.claimcheck;
+
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.table.ClaimTable;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides which claims a statement checks, from the values that are bound to it. */
+public record CheckedClaims(
+        TransactionModel model, BuiltObjects built, ClaimKeys keys, FlawListener flaws, boolean countsClaims) {
+
+    /**
+     * Returns the claims that every possible text of a statement checks, in a way that gives the same kind of result.
+     */
+    public Set<ClaimId> of(Invocation call, ConnectionId connection, List<ExecutedSql.Sql> sql, State state) {
+        Set<Set<ClaimId>> claims =
+                sql.stream().map(each -> ofText(call, connection, each, state)).collect(Collectors.toSet());
+        long results = sql.stream()
+                .map(each -> List.of(each.role().output(), each.outcome()))
+                .distinct()
+                .count();
+        return claims.size() == 1 && results == 1 ? claims.iterator().next() : Set.of();
+    }
+
+    private Set<ClaimId> ofText(Invocation call, ConnectionId connection, ExecutedSql.Sql sql, State state) {
+        if (sql.role().check().isEmpty()) {
+            return sql.role().flaw().map(why -> flawed(call, why)).orElse(Set.of());
+        }
+        StatementRole.Check check = sql.role().check().get();
+        Tracked epoch = valueOf(sql, check.epoch(), call, state);
+        if (epoch.claim().isEmpty() || !epoch.exact() || !epoch.epoch()) {
+            flaws.flaw(Gap.otherEpoch(call.frame().member()));
+            return Set.of();
+        }
+        if (!check.hasKey() && !model.claimMethods().giveEachRowItsTicket(check.table())) {
+            return flawed(
+                    call,
+                    "does not select one job by its key ("
+                            + String.join(", ", check.table().keyColumns())
+                            + "), and a claim may give several jobs the same ticket");
+        }
+        if (!check.table().hasTicket() && !model.claimMethods().mayAlwaysClaim(check.table(), check.constantKey())) {
+            return flawed(call, "selects its row by a constant that is not known to be the key of the claim");
+        }
+        Map<String, Tracked> key = new LinkedHashMap<>();
+        check.key().forEach((column, parameter) -> key.put(column, valueOf(sql, parameter, call, state)));
+        Set<ClaimId> claims = ofKey(check.table(), key, check.hasKey(), epoch);
+        if (claims.isEmpty()) {
+            flaws.flaw(Gap.otherKey(call.frame().member()));
+        } else if (sql.isMapperQuery()
+                && state.on(connection).filter(Transaction::failed).isPresent()) {
+            return flawed(call, "may be answered from the session's cache, after a failed statement");
+        }
+        return claims;
+    }
+
+    /** Returns the claims that are checked if the row with this key has this epoch. */
+    public Set<ClaimId> ofRow(ClaimTable table, List<Tracked> values, Tracked epoch) {
+        Map<String, Tracked> key = new LinkedHashMap<>();
+        values.forEach(each -> key.put(table.keyColumns().get(key.size()), each));
+        return epoch.claim().isPresent() && epoch.exact() && epoch.epoch() ? ofKey(table, key, true, epoch) : Set.of();
+    }
+
+    /** Returns the state in which the check of some claims has found its row. */
+    public State hold(ConnectionId connection, Set<ClaimId> claims, State state) {
+        Set<ClaimId> held = countsClaims ? ClaimId.union(claims, Set.of(ClaimId.CANDIDATES)) : claims;
+        return state.update(connection, each -> each.check(held));
+    }
+
+    private Set<ClaimId> ofKey(ClaimTable table, Map<String, Tracked> values, boolean isWhole, Tracked epoch) {
+        Set<ClaimId> claims = new HashSet<>(epoch.claims());
+        for (Map.Entry<String, Tracked> each : values.entrySet()) {
+            Tracked key = each.getValue();
+            claims.addAll(keys.rowsOf(key));
+            boolean isKey = keys.isKey(new ClaimKeys.Column(each.getKey(), table.hasTicket()), key, epoch);
+            if (isWhole && !(isKey && claims.containsAll(key.claims()) && (key.exact() || !table.hasTicket()))) {
+                return Set.of();
+            }
+        }
+        return claims;
+    }
+
+    /** Returns the value of a bind parameter. */
+    Tracked valueOf(ExecutedSql.Sql sql, StatementRole.Bind parameter, Invocation call, State state) {
+        return sql.bound()
+                .of(parameter, call, state)
+                .map(bound -> {
+                    Optional<Identity> name = bound.value().identity();
+                    for (Identity.Step step : bound.properties()) {
+                        name = name.map(each -> built.then(each, step));
+                    }
+                    return keys.ofValue(bound.value().named(name));
+                })
+                .orElse(Tracked.UNKNOWN);
+    }
+
+    private Set<ClaimId> flawed(Invocation call, String why) {
+        flaws.flaw(Gap.flawedCheck(call.frame().member(), why));
+        return Set.of();
+    }
+}

@@ -1,0 +1,228 @@
+package dev.fencing.code.commit.claimcheck;
+
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.resolve.StaticType;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether a check is given the key of the claim whose epoch it compares. Two jobs can have the same epoch, so
+ * with another key a stale worker can pass. A ticket finds no row of another claim, but it can be that of a whole
+ * batch. Each row of such a batch then counts as a claim of its own.
+ */
+public final class ClaimKeys {
+
+    /** A key column of a claim table. */
+    public record Column(String name, boolean hasTicket) {}
+
+    /** A part of an operand of a call. The position is that of an argument, or {@link TypedBody#RECEIVER}. */
+    public record Operand(int position, List<Identity.Step> path) {}
+
+    /** What the callers of the first method must show: that these are the key and the epoch of one claim. */
+    public record Pairing(Column column, Operand key, Operand epoch) {}
+
+    private final TransactionModel model;
+    private final BuiltObjects built;
+    private final PairingListener pairings;
+
+    /** The position of each parameter of the first method, by its origin. */
+    private final Map<Integer, Integer> parameters = new HashMap<>();
+
+    /** The arguments of the call that has made a claim. */
+    private final Map<ClaimId, Set<Identity>> claimedBy = new HashMap<>();
+
+    /** The collections from which a check takes its key. No check ever covers the claim that stands for one. */
+    private final Map<Identity, ClaimId> batches = new HashMap<>();
+
+    private final Set<ClaimId> rows = new HashSet<>();
+
+    public ClaimKeys(TransactionModel model, BuiltObjects built, PairingListener pairings) {
+        this.model = model;
+        this.built = built;
+        this.pairings = pairings;
+    }
+
+    public Tracked parameter(int position, int place, Tracked value) {
+        parameters.put(place, position);
+        return value.named(Optional.of(Identity.at(place)));
+    }
+
+    /** Returns the position of the first method's operand that has an origin. */
+    public Optional<Integer> positionOf(int origin) {
+        return Optional.ofNullable(parameters.get(origin));
+    }
+
+    public void claimed(Set<ClaimId> claims, List<Tracked> arguments) {
+        claims.forEach(claim -> claimedBy.put(
+                claim,
+                arguments.stream().flatMap(each -> each.identity().stream()).collect(Collectors.toSet())));
+    }
+
+    /** Whether a value depends on a claim only because that was made with it. */
+    public boolean isOnlyArgument(Tracked value) {
+        return value.identity().filter(argumentsOf(value.claims())::contains).isPresent();
+    }
+
+    /** Notes that a claim is one of those that a call has returned together. */
+    public void taken(ClaimId claim, Set<ClaimId> from) {
+        claimedBy.put(claim, argumentsOf(from));
+    }
+
+    /** Once a variable holds the next key, the claim that was made with the previous one no longer belongs to it. */
+    State withoutClaimsOf(int place, State before) {
+        State state = before;
+        for (Map.Entry<ClaimId, Set<Identity>> each : claimedBy.entrySet()) {
+            if (each.getValue().stream().anyMatch(argument -> argument.dependsOn(place))) {
+                state = state.retire(each.getKey());
+            }
+        }
+        return state;
+    }
+
+    /** The method must be run again if this grows, because its earlier code did not know the batch. */
+    public int knownBatches() {
+        return batches.size();
+    }
+
+    /** Makes a batch, and the object around it, depend on all of its rows. The other parts of that object do not. */
+    public Tracked ofValue(Tracked value) {
+        if (batches.isEmpty() || value.identity().isEmpty()) {
+            return value;
+        }
+        Identity name = value.identity().get();
+        Set<ClaimId> claims = new HashSet<>(value.claims());
+        batches.forEach((batch, claim) -> {
+            if (batch.isWithin(name)) {
+                claims.add(claim);
+            } else if (batch.origin() == name.origin() && isSingleField(name)) {
+                claims.remove(claim);
+            }
+        });
+        return value.with(claims);
+    }
+
+    State.Result ofElement(Identity element, State.Result result) {
+        if (element.collection().filter(batches::containsKey).isEmpty()) {
+            return result;
+        }
+        ClaimId row = new ClaimId(element.origin(), false);
+        rows.add(row);
+        return result.state().retire(row).giving(result.value().with(Set.of(row)));
+    }
+
+    /** Returns the claims that a check of this key holds beside that of its epoch. */
+    Set<ClaimId> rowsOf(Tracked key) {
+        return key.claim().filter(rows::contains).map(Set::of).orElse(Set.of());
+    }
+
+    /** Whether the operands of a call are what its callee has left to be shown. */
+    public boolean holds(Pairing pairing, Tracked receiver, List<Tracked> arguments) {
+        return isKey(
+                pairing.column(),
+                valueOf(pairing.key(), receiver, arguments),
+                valueOf(pairing.epoch(), receiver, arguments));
+    }
+
+    boolean isKey(Column column, Tracked key, Tracked epoch) {
+        boolean isOfClaim =
+                key.exact() && !key.claims().isEmpty() && epoch.claims().containsAll(key.claims());
+        if (key.identity().isEmpty()) {
+            return column.hasTicket();
+        }
+        Identity name = key.identity().get();
+        if (argumentsOf(epoch.claims()).stream().anyMatch(name::isWithin)) {
+            return true;
+        }
+        boolean isOfSameObject =
+                epoch.identity().filter(each -> each.origin() == name.origin()).isPresent();
+        boolean isOfClaimObject =
+                isOfSameObject || (isOfClaim && name.path().stream().anyMatch(step -> holdsClaim(step.owner())));
+        if (!isOfClaimObject && name.collection().isPresent()) {
+            return isOfBatch(column, name.collection().get(), epoch);
+        }
+        boolean isLeftToCallers = leaveToCallers(column, name, epoch);
+        if (column.hasTicket()) {
+            return true;
+        } else if (isOfClaimObject) {
+            return isKeyField(column, name, epoch);
+        }
+        // A lock is claimed and checked by its name.
+        return isLeftToCallers || (name.isFixed() && !key.constant().isNumber());
+    }
+
+    private boolean isOfBatch(Column column, Identity collection, Tracked epoch) {
+        batches.putIfAbsent(collection, ClaimId.ofBatch(batches.size()));
+        return column.hasTicket()
+                || argumentsOf(epoch.claims()).contains(collection)
+                || leaveToCallers(column, collection, epoch)
+                || epoch.identity()
+                        .filter(each -> each.origin() == collection.origin())
+                        .isPresent();
+    }
+
+    private boolean leaveToCallers(Column column, Identity key, Tracked epoch) {
+        Optional<Pairing> pairing = operand(key)
+                .flatMap(first ->
+                        epoch.identity().flatMap(this::operand).map(second -> new Pairing(column, first, second)));
+        pairing.ifPresent(pairings::assume);
+        return pairing.isPresent();
+    }
+
+    /**
+     * If the class that has the epoch is known to have the key in some field, no other part of the object is the key.
+     */
+    private boolean isKeyField(Column column, Identity key, Tracked epoch) {
+        Set<Identity.Step> known = epoch.identity().stream()
+                .flatMap(each -> each.path().stream())
+                .filter(step -> holdsClaim(step.owner()))
+                .flatMap(step -> model.keyFields().of(step.owner(), column.name()).stream())
+                .collect(Collectors.toSet());
+        return !epoch.identity().equals(Optional.of(key))
+                && (known.isEmpty() || key.path().stream().anyMatch(known::contains));
+    }
+
+    private boolean isSingleField(Identity name) {
+        return name.path().stream()
+                .anyMatch(step -> model.module()
+                        .field(step.owner(), step.name())
+                        .filter(each -> Containers.isValue(each.field().type()))
+                        .isPresent());
+    }
+
+    private boolean holdsClaim(String type) {
+        return model.types().of(StaticType.of(type)) == ClaimTypes.Count.ONE;
+    }
+
+    private Set<Identity> argumentsOf(Set<ClaimId> claims) {
+        return claims.size() == 1 ? claimedBy.getOrDefault(claims.iterator().next(), Set.of()) : Set.of();
+    }
+
+    private Optional<Operand> operand(Identity value) {
+        return Optional.ofNullable(parameters.get(value.origin())).map(position -> new Operand(position, value.path()));
+    }
+
+    private Tracked valueOf(Operand operand, Tracked receiver, List<Tracked> arguments) {
+        if (operand.position() >= arguments.size()) {
+            return Tracked.UNKNOWN;
+        }
+        Tracked whole = operand.position() == TypedBody.RECEIVER ? receiver : arguments.get(operand.position());
+        // An operand without a name is still the same as itself, and no other.
+        Identity name = whole.identity().orElse(Identity.at(Integer.MIN_VALUE + 1 + operand.position()));
+        for (Identity.Step step : operand.path()) {
+            name = built.then(name, step);
+        }
+        return whole.named(Optional.of(name));
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Decides which claim a statement checks, by following keys and epochs through one run. Start at {@code CheckedClaims}.
+ */
+@NullMarked
+package dev.fencing.code.commit.claimcheck;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,84 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.interpreter.OperandGoal;
+import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.claimcheck.PairingListener;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Finds the calls of a method whose operands may belong to several jobs. At all others, what the callee has proved for
+ * one job stays true. This run does not enter the callees' transactions, so it is cheap even for a long caller.
+ */
+final class CallOperands implements OperandGoal, PairingListener {
+
+    private final Prover prover;
+    private final TransactionModel model;
+    private final Function<Member, Set<ClaimKeys.Pairing>> ofCallee;
+    private final Map<Span, Boolean> mixing = new HashMap<>();
+    private final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
+    private boolean isComplete;
+    private boolean breaksPairing;
+
+    CallOperands(Prover prover, Function<Member, Set<ClaimKeys.Pairing>> ofCallee) {
+        this.prover = prover;
+        this.model = prover.model();
+        this.ofCallee = ofCallee;
+    }
+
+    void run(Member member) {
+        isComplete = prover.run(this, member, Passage.NEVER);
+    }
+
+    boolean mayMix(Expression call) {
+        return !isComplete || mixing.getOrDefault(call.span(), true);
+    }
+
+    boolean keepsPairings() {
+        return isComplete && !breaksPairing;
+    }
+
+    boolean mayMixAnywhere() {
+        return !isComplete || mixing.containsValue(true);
+    }
+
+    /** Returns the pairs of a key and an epoch that the method only passes on. */
+    Set<ClaimKeys.Pairing> pairings() {
+        return new LinkedHashSet<>(pairings);
+    }
+
+    @Override
+    public void assume(ClaimKeys.Pairing pairing) {
+        pairings.add(pairing);
+    }
+
+    @Override
+    public void called(Invocation call, ClaimKeys keys) {
+        TypedBody body = call.body();
+        boolean mixes = false;
+        for (Member callee : model.targets(body, call.call())) {
+            mixes |= !ofCallee.apply(callee).stream()
+                    .allMatch(each -> keys.holds(each, call.receiver(), call.arguments()));
+        }
+        // A task is the first argument of the call that starts it, and so is an event.
+        Tracked task = call.arguments().stream().findFirst().orElse(Tracked.UNKNOWN);
+        for (Member callee : model.indirectCallees(body, call.call())) {
+            mixes |= !ofCallee.apply(callee).stream().allMatch(each -> keys.holds(each, task, call.arguments()));
+        }
+        breaksPairing |= mixes;
+        mixing.merge(
+                call.span(), mixes || Tracked.from(call.operands()).claims().size() > 1, Boolean::logicalOr);
+    }
+}

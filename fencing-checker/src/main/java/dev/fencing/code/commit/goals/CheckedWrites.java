@@ -1,0 +1,303 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.View;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proves that a write to a {@code Fence.TRANSACTION} table commits only together with a successful check of its own
+ * job's claim. Each method on the way to the write gets a try, from the write upwards. Once one has succeeded, its
+ * callers are only asked whether they mix the values of several claims.
+ */
+public final class CheckedWrites implements Paths.ClaimChecks {
+
+    /**
+     * A write whose own claim check is that of another job, and the expression of a method that leads to it.
+     *
+     * @param limit what has ended the proof, if the mismatch is only possible
+     */
+    public record Mismatch(Span root, Member member, Span at, TableName table, Optional<Gap> limit) {}
+
+    private final Prover prover;
+    private final TransactionModel model;
+    private final boolean isNeeded;
+    private final Function<Member, List<Write>> writes;
+    private final Predicate<Member> reachesWrite;
+    private final Map<Member, WriteProof> proofs = new HashMap<>();
+    private final Map<Member, CallOperands> operands = new HashMap<>();
+    private final Map<List<Object>, Reach.Check> verdicts = new HashMap<>();
+    private final Supplier<Stream<Member>> compiled;
+    private @Nullable Boolean hasCheckInWrite;
+
+    /**
+     * {@code writes} gives the writes of each member itself, and {@code compiled} the methods without source that may
+     * have one.
+     */
+    public CheckedWrites(
+            Prover prover,
+            Declarations declarations,
+            Function<Member, List<Write>> writes,
+            Predicate<Member> reachesWrite,
+            Supplier<Stream<Member>> compiled) {
+        this.compiled = compiled;
+        this.prover = prover;
+        this.model = prover.model();
+        this.isNeeded = !declarations.claims().isEmpty()
+                && declarations.fenced().stream().anyMatch(table -> !table.hasEpochColumn());
+        this.writes = writes;
+        this.reachesWrite = reachesWrite;
+    }
+
+    @Override
+    public boolean isNeeded() {
+        return isNeeded;
+    }
+
+    @Override
+    public Reach.Check at(Member member, Expression code, Reach reach) {
+        if (!isNeeded || reach.table().hasEpochColumn() || member.isCompiled() || !member.hasBody()) {
+            return reach.check();
+        } else if (reach.check() == Reach.Check.PROVED && !operands(member).mayMix(code)) {
+            return Reach.Check.PROVED;
+        }
+        boolean mayProve =
+                (model.has(member, Effect.CHECKS) || model.claimMethods().areReachedFrom(member))
+                        && (reach.check() == Reach.Check.PROVED || addsTransaction(member));
+        return verdicts.computeIfAbsent(List.of(member, code.span(), reach.table(), mayProve), key -> {
+            List<Site> unproved = mayProve ? unproved(member, code, reach.table()) : null;
+            if (unproved != null && unproved.isEmpty()) {
+                return Reach.Check.PROVED;
+            }
+            boolean isCompiled = unproved != null
+                    && View.of(model.module()) == View.ONE_MODULE
+                    && unproved.stream().allMatch(site -> site.member().isCompiled());
+            return isCompiled || model.has(member, Effect.UNSEEN) ? Reach.Check.UNSEEN : Reach.Check.NONE;
+        });
+    }
+
+    /** Whether a method may prove more than its callees, because it begins a transaction, or has a proxy begin one. */
+    private boolean addsTransaction(Member member) {
+        return model.mayBegin(member)
+                || model.callees(member)
+                        .anyMatch(callee ->
+                                model.spring().advice(callee).transaction().isPresent()
+                                        && model.spring().passage(callee) == Passage.UNKNOWN);
+    }
+
+    @Override
+    public boolean mayCheck(Member member) {
+        return isNeeded
+                && (model.has(member, Effect.CHECKS)
+                        || claimsInTransaction(member)
+                        || model.has(member, Effect.UNSEEN));
+    }
+
+    @Override
+    public boolean isAtFault(Member caller, Expression call, Member callee) {
+        if (model.has(callee, Effect.CHECKS)) {
+            // A method that is right behind its proxy has been called wrongly.
+            WriteProof proof = new WriteProof(model, writes, reachesWrite);
+            return !model.spring().advice(callee).isPresent()
+                    || model.spring().passage(callee) == Passage.ALWAYS
+                    || !prover.run(proof, callee, Passage.ALWAYS)
+                    || !proof.faults.isEmpty();
+        }
+        boolean isInTransaction =
+                hasBoundary(caller, template -> template.span().contains(call.span()));
+        return hasBoundary(callee, any -> true) && !isInTransaction && isOnlyFence();
+    }
+
+    private boolean claimsInTransaction(Member member) {
+        return model.claimMethods().areReachedFrom(member) && hasBoundary(member, any -> true);
+    }
+
+    /** {@code counts} selects the calls that may be those of a template. */
+    private boolean hasBoundary(Member member, Predicate<Expression.Call> counts) {
+        TypedBody body = model.graph().body(member);
+        return model.spring().advice(member).transaction().isPresent()
+                || body.syntax().calls().stream()
+                        .anyMatch(call -> model.sql().controls(body, call)
+                                || (counts.test(call) && model.spring().wiring().isTemplateCall(body, call)));
+    }
+
+    /** Whether the application fences by its own claims alone, so that the runtime is no remedy. */
+    public boolean isOnlyFence() {
+        return isNeeded
+                && model.module()
+                        .shared(
+                                Boolean.class,
+                                "only own claims",
+                                () -> model.module().hasClaims()
+                                        && Stream.of("FencedJob", "dev.fencing.runtime.")
+                                                .noneMatch(model.spring().wiring()::mentions));
+    }
+
+    /** Returns the step that is missing from the proof of some writes. */
+    public Gap fault(Member member, Expression code, FencedTable table) {
+        if ((!model.has(member, Effect.CHECKS) && !claimsInTransaction(member))
+                || member.isCompiled()
+                || !member.hasBody()) {
+            return Gap.NO_CHECK;
+        }
+        WriteProof proof = proof(member);
+        if (!proof.isComplete) {
+            return Gap.TOO_LONG;
+        }
+        Gap limit = proof.abandoned.get(proof.siteOf(model.graph().body(member), code));
+        if (limit != null) {
+            return limit;
+        }
+        Gap fault = unproved(member, code, table).stream()
+                .flatMap(site -> Optional.ofNullable(proof.faults.get(site)).stream())
+                .findFirst()
+                .orElse(Gap.UNFOLLOWED);
+        if (!model.has(member, Effect.CHECKS)) {
+            return fault.equals(Gap.NOT_WON) ? fault : Gap.NO_CHECK;
+        }
+        return List.of(Gap.NO_TRANSACTION, Gap.OTHER_CONNECTION, Gap.OTHER_JOB, Gap.LOCK_LOST, Gap.CALLBACK)
+                        .contains(fault)
+                ? fault
+                : proof.flaws.stream().findFirst().orElse(fault);
+    }
+
+    /** Returns the mismatches that show in a method, and in none of its callees. */
+    public List<Mismatch> mismatches(Member member) {
+        if (!isNeeded || !member.hasBody() || !mayMismatch(member)) {
+            return List.of();
+        }
+        List<Mismatch> own = mismatchesIn(member);
+        if (own.isEmpty()) {
+            return own;
+        }
+
+        Set<Member> below = Worklist.closure(
+                List.of(member), next -> model.callees(next).filter(each -> model.has(each, Effect.CHECKS_IN_WRITE)));
+        // Otherwise two methods that call each other would each leave the report to the other.
+        below.removeAll(model.links().above(Stream.of(member)));
+        return own.stream()
+                .filter(mismatch -> below.stream()
+                        .filter(each -> each.hasBody() && !each.isCompiled() && mayMismatch(each))
+                        .flatMap(each -> mismatchesIn(each).stream())
+                        .noneMatch(each -> each.member().equals(mismatch.member())
+                                && each.at().equals(mismatch.at())))
+                .toList();
+    }
+
+    /** A method that mixes claims answers for the writes that a limit has kept from its proof. */
+    private List<Mismatch> mismatchesIn(Member member) {
+        WriteProof proof = proof(member);
+        List<Mismatch> found = new ArrayList<>(proof.mismatches);
+
+        proof.undecided.forEach((root, limit) -> {
+            List<Member> below = root.equals(member.method().span())
+                    ? List.of(member)
+                    : model.links().from(member).stream()
+                            .filter(link -> root.contains(link.call().span())
+                                    && operands(member).mayMix(link.call()))
+                            .map(Links.Link::callee)
+                            .toList();
+            Worklist.closure(below, model::callees).stream()
+                    .filter(model.effects()::checksInOwnWrite)
+                    .forEach(writer -> model.statementsIn(writer).stream()
+                            .flatMap(role -> role.checkedTable().stream())
+                            .distinct()
+                            .forEach(table -> found.add(
+                                    new Mismatch(root, writer, writer.method().span(), table, Optional.of(limit)))));
+        });
+        return found;
+    }
+
+    private boolean mayMismatch(Member member) {
+        // Most programs have no such write, and need not resolve the calls of every method to learn that.
+        if (hasCheckInWrite == null) {
+            hasCheckInWrite =
+                    Stream.concat(model.graph().members(), compiled.get()).anyMatch(model.effects()::checksInOwnWrite);
+        }
+        return hasCheckInWrite
+                && model.has(member, Effect.CHECKS_IN_WRITE)
+                && operands(member).mayMixAnywhere();
+    }
+
+    /** Returns the writes below an expression that may commit unchecked, or that the interpreter has not met. */
+    private List<Site> unproved(Member member, Expression code, FencedTable table) {
+        WriteProof proof = proof(member);
+        Span root = proof.siteOf(model.graph().body(member), code);
+        List<Site> expected = new ArrayList<>(
+                proof.sites(root, member, write -> write.at().span().equals(code.span())));
+        Worklist<Member> pending = Worklist.of(model.calleesAt(member, code).toList());
+        for (Member callee : pending) {
+            if (reachesWrite.test(callee) && !model.claimMethods().startsOwnJob(callee)) {
+                expected.addAll(proof.sites(root, callee, write -> true));
+                model.callees(callee).forEach(pending::add);
+            }
+        }
+        expected.removeIf(site -> !site.subject().equals(table.name().toString()));
+        return expected.isEmpty() || !proof.isComplete || proof.abandoned.containsKey(root)
+                ? List.of(new Site(root, member, code.span(), "", false))
+                : expected.stream()
+                        .filter(site -> !proof.met.contains(site) || proof.faults.containsKey(site))
+                        .toList();
+    }
+
+    private WriteProof proof(Member member) {
+        return proofs.computeIfAbsent(member, key -> {
+            WriteProof proof = new WriteProof(model, writes, reachesWrite);
+            proof.isComplete = prover.run(proof, member, model.spring().passage(member));
+            return proof;
+        });
+    }
+
+    /** Returns what a method does with the operands of its calls. In a cycle of calls, that is what is known so far. */
+    private CallOperands operands(Member member) {
+        CallOperands known = operands.get(member);
+        if (known == null) {
+            known = new CallOperands(prover, this::pairings);
+            operands.put(member, known);
+            known.run(member);
+        }
+        return known;
+    }
+
+    /** Returns what the proofs in and below a method leave for its callers to show. */
+    private Set<ClaimKeys.Pairing> pairings(Member member) {
+        if (member.isCompiled()
+                || !member.hasBody()
+                || !reachesWrite.test(member)
+                || !model.has(member, Effect.CHECKS)) {
+            return Set.of();
+        }
+        CallOperands calls = operands(member);
+        return addsTransaction(member) || calls.mayMixAnywhere()
+                ? ClaimId.union(calls.pairings(), proof(member).pairings)
+                : calls.pairings();
+    }
+}

@@ -1,0 +1,193 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.rows.ComparisonListener;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.rows.ComparisonJudge;
+import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.code.commit.interpreter.Goal;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.RowStatement;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.interpreter.SkippedCallListener;
+import dev.fencing.code.commit.interpreter.StatementListener;
+import dev.fencing.code.commit.rows.RowListener;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.claimcheck.CallStack;
+import dev.fencing.code.commit.interpreter.ClaimResultListener;
+import dev.fencing.code.commit.rows.RowSource;
+import dev.fencing.code.commit.program.KeyFields;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.RowLock;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** X */
+final class ComparisonSearch
+        implements Goal,
+                RowListener,
+                ComparisonJudge,
+                ComparisonListener,
+                StatementListener,
+                ClaimResultListener,
+                SkippedCallListener {
+
+    private record Condition(Position lock, Set<String> tests) {}
+
+    private final TransactionModel model;
+
+    /** Whether the epoch of each comparison always comes from a parameter or a claim method. */
+    private final Map<Comparison, Boolean> comparisons = new HashMap<>();
+
+    private final Set<Condition> conditions = new HashSet<>();
+    private final Map<RowStatement, Span> statements = new LinkedHashMap<>();
+    private final Set<Integer> operands = new HashSet<>();
+    private final Set<Integer> claimed = new HashSet<>();
+    private final Set<Identity.Step> read = new HashSet<>();
+    private final Set<Identity.Step> assigned = new HashSet<>();
+    private final Map<Position, Span> roots = new HashMap<>();
+    private boolean isComplete;
+    private boolean checksInSql;
+    private boolean mayWrite;
+
+    private ComparisonSearch(TransactionModel model) {
+        this.model = model;
+    }
+
+    static ComparisonSearch in(Member member, Prover prover) {
+        ComparisonSearch search = new ComparisonSearch(prover.model());
+        Passage proxied = prover.model().spring().advice(member).isPresent() ? Passage.ALWAYS : Passage.NEVER;
+        search.isComplete = prover.run(search, member, proxied);
+        search.dropUnused();
+        return search;
+    }
+
+    /** Returns the locking queries that the checks stand for, each with the expression that leads to it. */
+    Map<RowStatement, Span> statements() {
+        return statements;
+    }
+
+    Stream<Member> lockingMethods() {
+        return comparisons.keySet().stream().map(each -> each.lock().member());
+    }
+
+    boolean comparesOperand(int position) {
+        return operands.contains(position);
+    }
+
+    /**
+     * Whether a comparison is always with an epoch whose origin the rules judge, and which nothing assigns on the way.
+     */
+    boolean hasJudgedEpoch(Comparison comparison) {
+        return isComplete && Collections.disjoint(read, assigned) && comparisons.getOrDefault(comparison, false);
+    }
+
+    /** Whether a listed check of a lock has no other tests than these. */
+    boolean hasCondition(Position lock, Set<String> tests) {
+        return conditions.stream().anyMatch(each -> each.lock().equals(lock) && tests.containsAll(each.tests()));
+    }
+
+    /**
+     * A comparison that only informs, as beside a check in SQL, is no step of the protocol. No proof relies on it then.
+     */
+    private void dropUnused() {
+        if (!mayWrite
+                || (checksInSql
+                        && conditions.stream().allMatch(each -> each.tests().size() == 1))) {
+            restart();
+        }
+    }
+
+    @Override
+    public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+        checksInSql |= !checked.isEmpty();
+        mayWrite |= statement.texts().stream().noneMatch(each -> each.role().readsClaims());
+        return result;
+    }
+
+    @Override
+    public void handedOver(Invocation call) {
+        mayWrite |= (!call.body().syntax().isUsed(call.call())
+                        && !call.body().types().callees().logs(call.call()))
+                || call.targets().stream().anyMatch(each -> model.has(each, Effect.DATABASE));
+    }
+
+    @Override
+    public void restart() {
+        conditions.clear();
+        statements.clear();
+    }
+
+    @Override
+    public boolean isReachedFrom(Member member) {
+        return model.has(member, Effect.LOCKS_KEY) || KeyFields.mayAssign(member, read);
+    }
+
+    @Override
+    public State.Result claimed(State.Result result) {
+        result.value().identity().ifPresent(each -> claimed.add(each.origin()));
+        return result;
+    }
+
+    @Override
+    public void assigned(KnownField field) {
+        assigned.add(Identity.Step.of(field));
+        mayWrite = true;
+    }
+
+    @Override
+    public boolean judgesEpoch(CallStack stack, ClaimKeys keys, Comparison comparison, Tracked epoch) {
+        Optional<Integer> origin =
+                epoch.identity().map(each -> each.collection().orElse(each).origin());
+        Optional<Integer> operand = origin.flatMap(keys::positionOf);
+        boolean isKnown = epoch.epoch()
+                && (operand.isPresent() || origin.filter(claimed::contains).isPresent());
+        operand.filter(any -> isKnown).ifPresent(operands::add);
+        epoch.identity().ifPresent(each -> read.addAll(each.path()));
+        return comparisons.merge(comparison, isKnown, Boolean::logicalAnd);
+    }
+
+    @Override
+    public void compared(Frame frame, Expression test, ClaimTable table, Tracked epoch, State state) {
+        roots.put(new Position(frame.member(), test.span()), frame.root(test));
+    }
+
+    @Override
+    public boolean judgesCondition(CallStack stack, RowSource source, LockedRow row) {
+        conditions.add(new Condition(source.at(), source.tests(row).collect(Collectors.toSet())));
+        statements.putIfAbsent(
+                new RowStatement(
+                        "SELECT 1 FROM " + source.target() + source.where(row) + " FOR UPDATE",
+                        source.mapping().namesEntity(),
+                        RowLock.NONE,
+                        RowStatement.Role.OTHER,
+                        source.at(),
+                        Optional.empty()),
+                row.all(LockedRow.Compared.class)
+                        .map(each -> Objects.requireNonNull(roots.get(each.at())))
+                        .min(Comparator.comparingInt(Span::start))
+                        .orElseThrow());
+        return true;
+    }
+}

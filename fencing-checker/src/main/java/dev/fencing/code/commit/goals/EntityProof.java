@@ -1,0 +1,197 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.rows.EntityListener;
+import dev.fencing.code.commit.RowStatement;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.rows.RowMapping;
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.rows.RowSource;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.claimcheck.FlawListener;
+import dev.fencing.code.commit.rows.ClaimedRows;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.table.RowLock;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the changes that one method makes to locked entities into {@link RowStatement}s. */
+final class EntityProof extends RowProof implements EntityListener, FlawListener {
+    private record Written(RowSource source, LockedRow row) {
+        RowStatement.Role role() {
+            if (!row.has(LockedRow.Flag.IN_CLAIM_METHOD)) {
+                return RowStatement.Role.OTHER;
+            }
+            return ClaimedRows.newEpoch(source.mapping(), row).isPresent()
+                    ? RowStatement.Role.CLAIM
+                    : RowStatement.Role.IN_CLAIM_METHOD;
+        }
+    }
+
+    private final Function<Member, Map<Span, HeldRows.Change>> changes;
+    private final Set<Written> written = new LinkedHashSet<>();
+    private final Map<Site, Set<String>> stored = new HashMap<>();
+    private @Nullable Gap ofClaim;
+    private @Nullable Gap flaw;
+
+    EntityProof(
+            TransactionModel model,
+            Member member,
+            Set<Member> chain,
+            Function<Member, Map<Span, HeldRows.Change>> changes) {
+        super(model, member, chain);
+        this.changes = changes;
+    }
+
+    @Override
+    Optional<Gap> gapAt(Span site) {
+        return super.gapAt(site)
+                .or(() -> writtenAt(site).flatMap(each -> gapOf(each).stream()).findFirst());
+    }
+
+    /** A save adds nothing to the changes that are checked where they are made. */
+    Stream<RowStatement> statementsAt(Span site) {
+        HeldRows.Change change = changeAt(new Site(site, member, site, "", true));
+        boolean isCall = change.assigned().isEmpty() && change.inPlace().isEmpty();
+        return writtenAt(site)
+                .filter(each -> !isCall
+                        || each.row().has(LockedRow.Flag.DELETED)
+                        || each.row().has(LockedRow.Flag.STORED_ELSEWHERE))
+                .flatMap(each -> statement(each).stream());
+    }
+
+    private Stream<Written> writtenAt(Span site) {
+        return written.stream().filter(each -> each.row().sites().contains(new Site(site, member, site, "", true)));
+    }
+
+    private Optional<Gap> gapOf(Written change) {
+        LockedRow row = change.row();
+        RowMapping mapping = change.source().mapping();
+        boolean claims = change.role() == RowStatement.Role.CLAIM;
+        return row.stale()
+                .or(() -> row.all(LockedRow.WrongEpoch.class)
+                        .map(LockedRow.WrongEpoch::why)
+                        .min(Comparator.comparing(Gap::problem)))
+                .or(() -> unseen(row)
+                        .flatMap(each -> mapping.isEpoch(each)
+                                ? Stream.of(RowGaps.unseen(each))
+                                : mapping.refusal(each).stream())
+                        .findFirst())
+                .or(() -> Optional.of(RowGaps.UNKNOWN_STATUS)
+                        .filter(any -> claims
+                                && row.has(LockedRow.Flag.STATUS_USED_OTHERWISE)
+                                && row.status().isEmpty()))
+                .or(() -> Optional.ofNullable(ofClaim).filter(any -> claims));
+    }
+
+    /** Returns the attributes that may get any value, because the run has not seen all that changes them. */
+    private Stream<String> unseen(LockedRow row) {
+        List<String> own = row.sites().stream()
+                .flatMap(site -> Stream.concat(
+                        changeAt(site).inPlace().stream(),
+                        changeAt(site).assigned().stream()
+                                .filter(each ->
+                                        !stored.getOrDefault(site, Set.of()).contains(each))))
+                .toList();
+        boolean isDirty = !own.isEmpty()
+                || !row.others().isEmpty()
+                || row.all(LockedRow.Stored.class).findAny().isPresent();
+        return Stream.concat(
+                        own.stream(),
+                        row.sites().stream()
+                                .filter(any -> isDirty)
+                                .flatMap(site -> changeAt(site).byCallbacks().stream()))
+                .sorted();
+    }
+
+    private Optional<RowStatement> statement(Written change) {
+        RowSource source = change.source();
+        LockedRow row = change.row();
+        Map<String, String> values = new TreeMap<>(row.others());
+        row.all(LockedRow.Stored.class).forEach(each -> values.put(each.attribute(), each.sql()));
+        unseen(row).forEach(each -> values.put(each, LockedRow.ANY_VALUE));
+        if (values.isEmpty() && !row.has(LockedRow.Flag.DELETED)) {
+            return Optional.empty();
+        }
+        String start = row.has(LockedRow.Flag.DELETED)
+                ? "DELETE FROM " + source.target()
+                : values.entrySet().stream()
+                        .map(each -> source.mapping().column(each.getKey()) + " = "
+                                + (each.getValue().equals(LockedRow.ANY_VALUE) ? ":" + each.getKey() : each.getValue()))
+                        .collect(Collectors.joining(", ", "UPDATE " + source.target() + " SET ", ""));
+        Optional<Gap> hint = row.all(LockedRow.Compared.class)
+                .findFirst()
+                .map(each -> RowGaps.nullTicket(each.at()))
+                .or(() -> Optional.ofNullable(flaw))
+                .filter(any ->
+                        source.isCurrent() && !source.hasOwnEpoch(row) && !row.has(LockedRow.Flag.IN_CLAIM_METHOD));
+        return Optional.of(new RowStatement(
+                start + source.where(row),
+                source.mapping().namesEntity(),
+                source.isCurrent() ? RowLock.NONE : row.lock(),
+                change.role(),
+                source.at(),
+                hint));
+    }
+
+    private HeldRows.Change changeAt(Site site) {
+        return Objects.requireNonNull(changes.apply(site.member()).get(site.at()));
+    }
+
+    @Override
+    Optional<Site> siteAt(Member in, Span code) {
+        return changes.apply(in).containsKey(code) ? Optional.of(new Site(code, in, code, "", true)) : Optional.empty();
+    }
+
+    @Override
+    public Set<Site> sitesOf(Frame frame, Expression change) {
+        return sitesAt(frame.root(change), frame.body(), Optional.of(change));
+    }
+
+    @Override
+    public boolean onlyAssigns(Site site) {
+        return changeAt(site).inPlace().isEmpty();
+    }
+
+    @Override
+    public void stored(Set<Site> sites, String attribute) {
+        sites.forEach(
+                each -> stored.computeIfAbsent(each, key -> new HashSet<>()).add(attribute));
+    }
+
+    @Override
+    public void written(RowSource source, LockedRow row) {
+        written.add(new Written(source, row));
+    }
+
+    @Override
+    public void failClaim(Gap fault) {
+        ofClaim = fault;
+    }
+
+    @Override
+    public void flaw(Gap fault) {
+        flaw = fault;
+    }
+
+    @Override
+    public boolean isLost() {
+        return failures() >= changes.apply(member).size();
+    }
+}

@@ -1,0 +1,125 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.interpreter.SiteExecution;
+import dev.fencing.code.commit.interpreter.SiteGoal;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.paths.Pools;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.check.StatementRole;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** X */
+final class HeldLockProof implements SiteGoal {
+
+    private static final String FIRST = "first";
+    private static final String SECOND = "second";
+
+    private final TransactionModel model;
+    private final Member member;
+    private final Map<Span, String> roles = new HashMap<>();
+    private final boolean onlySession;
+    private final Set<Member> chain;
+    private final Set<Optional<String>> pools = new HashSet<>();
+    private boolean hasLocked;
+    private boolean isMet;
+    private boolean runsWithoutLock;
+    private boolean hasReachedLimit;
+
+    HeldLockProof(
+            TransactionModel model, Member member, Span first, Span second, boolean onlySession, Set<Member> chain) {
+        this.model = model;
+        this.member = member;
+        this.onlySession = onlySession;
+        this.chain = chain;
+        roles.put(second, SECOND);
+        roles.put(first, FIRST);
+    }
+
+    /** A run that has not met both statements shows nothing. */
+    boolean hasSucceeded() {
+        return hasLocked && isMet && !isLost();
+    }
+
+    @Override
+    public Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> code) {
+        return code.filter(any -> body.member().equals(member))
+                .flatMap(call -> Optional.ofNullable(roles.get(call.span()))
+                        .map(role -> Set.of(new Site(root, member, call.span(), role, false))))
+                .orElse(Set.of());
+    }
+
+    @Override
+    public boolean isReachedFrom(Member other) {
+        return chain.contains(other);
+    }
+
+    @Override
+    public boolean trustsWiring() {
+        return true;
+    }
+
+    @Override
+    public State execute(SiteExecution execution, State before) {
+        ConnectionId connection = execution.connection();
+        State state = before;
+        for (Site site : execution.sites()) {
+            boolean isOwn =
+                    execution.frame().member().equals(member) && execution.at().equals(site.at());
+            if (site.subject().equals(SECOND)) {
+                // A pool may hand out another session after a commit, but a connection keeps its own.
+                boolean isHeld = state.on(connection)
+                                .filter(each -> each.held().contains(ClaimId.LOCK))
+                                .isPresent()
+                        || (onlySession && connection.keepsSession());
+                isMet = true;
+                addPool(execution);
+                if (state.marks().stream()
+                        .anyMatch(mark -> mark instanceof Mark.Locked locked
+                                && !(isHeld && locked.connection().equals(connection)))) {
+                    runsWithoutLock = true;
+                }
+            } else if (isOwn || execution.roles().stream().anyMatch(StatementRole::locksClaims)) {
+                state = state.marked(new Mark.Locked(connection))
+                        .update(connection, each -> each.check(Set.of(ClaimId.LOCK)));
+                hasLocked = true;
+                addPool(execution);
+            }
+        }
+        return state;
+    }
+
+    /** Spring binds one connection of each pool to the thread. */
+    private void addPool(SiteExecution execution) {
+        Frame frame = execution.frame();
+        if (execution.connection().kind() == ConnectionId.Kind.THREAD) {
+            frame.syntax().calls().stream()
+                    .filter(call -> call.span().equals(execution.at()))
+                    .forEach(call -> pools.add(Pools.of(model.graph()).otherPool(frame.member(), call)));
+        }
+    }
+
+    @Override
+    public boolean isLost() {
+        return runsWithoutLock || hasReachedLimit || pools.size() > 1;
+    }
+
+    @Override
+    public void giveUp(Span root, Gap limit) {
+        model.limitedIn(member, limit);
+        hasReachedLimit = true;
+    }
+}

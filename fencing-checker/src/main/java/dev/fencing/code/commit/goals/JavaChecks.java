@@ -1,0 +1,105 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.claimcheck.CallStack;
+import dev.fencing.code.commit.RowStatement;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.rows.ComparisonJudge;
+import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.code.commit.rows.RowSource;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Span;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the claim checks that compare an epoch in Java, for each method that begins a transaction with one. The rules
+ * judge their conditions and the origins of their epochs, so a proof may rely only on those that are listed here.
+ */
+public final class JavaChecks implements ComparisonJudge {
+
+    private final TransactionModel model;
+    private final Prover prover;
+    private final Map<Member, ComparisonSearch> searches = new LinkedHashMap<>();
+    private @Nullable Set<Member> above;
+
+    /** The model and the prover are created here, because they need the list that their own runs produce. */
+    JavaChecks(CallGraph graph, ExecutedSql sql) {
+        this.model = new TransactionModel(graph, sql, this::areReachedFrom);
+        this.prover = new Prover(model, this);
+    }
+
+    Prover prover() {
+        return prover;
+    }
+
+    /** Returns the locking queries that the checks of a method stand for, each with the expression that leads to it. */
+    public Map<RowStatement, Span> in(Member member) {
+        return search(member).map(ComparisonSearch::statements).orElse(Map.of());
+    }
+
+    /** Whether a method leads to a lock after which the epoch is compared, rightly or not. */
+    public boolean areReachedFrom(Member member) {
+        return above().contains(member);
+    }
+
+    /** Whether a method compares the epoch of an argument, or of its receiver. */
+    boolean compares(Member member, int position) {
+        return search(member).filter(each -> each.comparesOperand(position)).isPresent();
+    }
+
+    @Override
+    public boolean judgesEpoch(CallStack stack, ClaimKeys keys, Comparison comparison, Tracked epoch) {
+        return stack.active().stream()
+                .flatMap(each -> search(each).stream())
+                .anyMatch(each -> each.hasJudgedEpoch(comparison));
+    }
+
+    @Override
+    public boolean judgesCondition(CallStack stack, RowSource source, LockedRow row) {
+        Set<String> tests = source.tests(row).collect(Collectors.toSet());
+        return stack.active().stream()
+                .flatMap(each -> search(each).stream())
+                .anyMatch(each -> each.hasCondition(source.at(), tests));
+    }
+
+    private Optional<ComparisonSearch> search(Member member) {
+        return areReachedFrom(member) ? Optional.ofNullable(searches.get(member)) : Optional.empty();
+    }
+
+    private Set<Member> above() {
+        if (above == null) {
+            // The searches themselves rely on no such check.
+            above = Set.of();
+            if (model.sql().hasClaimTables()) {
+                for (Member member : model.graph().members().toList()) {
+                    if (Budget.separately(() -> mayHaveCheck(member)).orElse(false)) {
+                        searches.put(member, ComparisonSearch.in(member, prover));
+                    }
+                }
+                above = model.links().above(searches.values().stream().flatMap(ComparisonSearch::lockingMethods));
+            }
+        }
+        return above;
+    }
+
+    private boolean mayHaveCheck(Member member) {
+        return member.hasBody()
+                && !member.isCompiled()
+                && !model.claims(member)
+                && (model.claimMethods().isGivenClaim(member)
+                        || model.claimMethods().areReachedFrom(member))
+                && model.mayBegin(member)
+                && model.has(member, Effect.LOCKS_KEY);
+    }
+}

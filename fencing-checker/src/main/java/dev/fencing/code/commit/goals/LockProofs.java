@@ -1,0 +1,257 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.locks.LockedValues;
+import dev.fencing.code.locks.Locks;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.table.RowLock;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Proves that a statement runs while the locks of an earlier one are held, as a claim that locks first needs. */
+public final class LockProofs implements Locks {
+
+    private final Prover prover;
+    private final TransactionModel model;
+    private final Map<List<Object>, Boolean> answers = new HashMap<>();
+
+    /** The methods whose values are being traced. A cycle of calls proves nothing. */
+    private final Set<Member> active = new HashSet<>();
+
+    private final Map<List<Object>, Optional<BoundValue>> arguments = new HashMap<>();
+
+    private final HeldRows rows;
+    private final JavaChecks javaChecks;
+    private final Map<Member, Boolean> telling = new HashMap<>();
+
+    LockProofs(Prover prover, HeldRows rows, JavaChecks javaChecks) {
+        this.javaChecks = javaChecks;
+        this.rows = rows;
+        this.prover = prover;
+        this.model = prover.model();
+    }
+
+    @Override
+    public RowLock onRowOf(Member member, Set<Span> calls) {
+        return rows.ofStatement(member, calls);
+    }
+
+    @Override
+    public boolean commitsWithCheck(Member member, Set<Span> calls) {
+        return rows.commitsWithCheck(member, calls);
+    }
+
+    @Override
+    public boolean reportsMissedCheck(Member method) {
+        MissedChecks goal = new MissedChecks(model);
+        // While it is being answered, a method is taken to tell nothing.
+        if (telling.putIfAbsent(method, false) == null) {
+            telling.put(
+                    method,
+                    !method.isCompiled()
+                            && model.has(method, Effect.CHECKS)
+                            && (!prover.run(goal, method, model.spring().passage(method)) || goal.tellsCaller()));
+        }
+        return telling.getOrDefault(method, false);
+    }
+
+    @Override
+    public boolean areHeld(Member member, Span first, Span second, boolean onlySession) {
+        return answers.computeIfAbsent(
+                List.of(member, first, second, onlySession), key -> prove(member, first, second, onlySession));
+    }
+
+    @Override
+    public Optional<BoundValue.Selected> returnedBy(Member caller, Expression.Call call, Optional<String> component) {
+        TypedBody body = model.graph().body(caller);
+        List<Member> targets = body.syntax().calls().stream()
+                .filter(each -> each.span().equals(call.span()))
+                .flatMap(each -> model.targets(body, each).stream())
+                .toList();
+        if (targets.size() != 1
+                || !model.has(targets.get(0), Effect.DATABASE)
+                || model.spring().advice(targets.get(0)).isInterceptedOutside()) {
+            return Optional.empty();
+        }
+        Member callee = targets.get(0);
+        if (callee.hasBody()) {
+            return traced(callee, values -> values.result(component));
+        }
+        // A locking query returns an entity as it was first loaded.
+        return model.sql()
+                .declared()
+                .query(callee)
+                .filter(any -> !model.isEntity(body.type(call).content().name()))
+                .map(query -> query.resultColumn(
+                        component.map(Names::property).map(Names::snakeCase).orElse("1")));
+    }
+
+    @Override
+    public Optional<BoundValue> passedTo(Member member, int position) {
+        List<Object> key = List.of(member, position);
+        if (!arguments.containsKey(key)) {
+            arguments.put(key, fromAllCallers(member, (values, call) -> locked(values, call, position)));
+        }
+        return arguments.getOrDefault(key, Optional.empty());
+    }
+
+    @Override
+    public Optional<BoundValue.Selected> readByCallers(Member member, int position, Optional<String> component) {
+        List<Object> key = List.of(member, position, component);
+        if (!arguments.containsKey(key)) {
+            arguments.put(
+                    key,
+                    fromAllCallers(
+                            member,
+                            (values, call) ->
+                                    values.passedIn(call, position, component).map(BoundValue.named("")::with)));
+        }
+        return arguments.getOrDefault(key, Optional.empty()).flatMap(BoundValue::selected);
+    }
+
+    @Override
+    public boolean isPassedRow(Member member) {
+        List<Parameter> parameters = member.method().parameters();
+        return model.has(member, Effect.CHECKS)
+                && IntStream.range(0, parameters.size())
+                        .anyMatch(position -> components(member, parameters.get(position))
+                                .anyMatch(component -> readByCallers(member, position, component)
+                                        .isPresent()));
+    }
+
+    /** Returns the parts of a parameter that may hold a column: itself, and the fields of its type or its elements. */
+    private Stream<Optional<String>> components(Member member, Parameter parameter) {
+        String type = model.graph().body(member).typeOf(parameter).content().name();
+        return Stream.concat(
+                Stream.of(Optional.empty()),
+                model.module().type(type).stream()
+                        .flatMap(each -> each.type().fields().stream())
+                        .map(field -> Optional.of(field.name())));
+    }
+
+    /** Each caller has to be evaluated, so the search ends at the first one that passes no column. */
+    private Optional<BoundValue> fromAllCallers(
+            Member member, BiFunction<LockedValues, Expression.Call, Optional<BoundValue>> argument) {
+        if (member.hasBody() && EntryPoints.of(model.graph()).of(member).isPresent()) {
+            return Optional.empty();
+        }
+        List<BoundValue> all = new ArrayList<>();
+        for (Links.Link link : model.links().to(member)) {
+            Optional<BoundValue> passed = link.call().arguments().size()
+                            == member.method().parameters().size()
+                    ? traced(link.caller(), values -> argument.apply(values, link.call()))
+                    : Optional.empty();
+            if (passed.isEmpty()) {
+                return passed;
+            }
+            all.add(passed.get());
+        }
+        boolean agree = all.stream()
+                        .map(value -> value.selected()
+                                .map(column -> List.of(
+                                        column.queryText(), column.constants(), column.column(), value.increment())))
+                        .distinct()
+                        .count()
+                == 1;
+        return agree ? Optional.of(all.get(0)) : Optional.empty();
+    }
+
+    /** The argument of a method reference has the span of its call. */
+    private static Optional<BoundValue> locked(LockedValues values, Expression.Call call, int position) {
+        return Optional.of(call.arguments().get(position).span())
+                .filter(argument -> !argument.equals(call.span()))
+                .flatMap(values::argumentAt)
+                .map(argument -> values.of(argument, List.of(call)))
+                .filter(value -> value.selected().isPresent());
+    }
+
+    @Override
+    public Optional<BoundValue> boundIn(Member method, String name, int ordinal) {
+        return model.sql().declared().operand(method, name, ordinal).flatMap(operand -> {
+            String identity =
+                    method.method().parameters().get(operand.position()).name();
+            return Optional.of(operand.position())
+                    .filter(any -> operand.property().isEmpty())
+                    .flatMap(position -> passedTo(method, position))
+                    .map(value -> LockedValues.asParameter(identity, value))
+                    .or(() -> readByCallers(method, operand.position(), operand.property())
+                            .map(BoundValue.named(identity
+                                    + operand.property().map(each -> "." + each).orElse(""))::passing));
+        });
+    }
+
+    private <T> Optional<T> traced(Member member, Function<LockedValues, Optional<T>> trace) {
+        if (!active.add(member)) {
+            return Optional.empty();
+        }
+        try {
+            return model.sql().values(member).flatMap(trace);
+        } finally {
+            active.remove(member);
+        }
+    }
+
+    /** If the method does not begin a transaction itself, the nearest callers that may begin one must. */
+    private boolean prove(Member member, Span first, Span second, boolean onlySession) {
+        Set<Member> chain = new HashSet<>(Set.of(member));
+        boolean hasProof = false;
+        for (Deque<Member> pending = new ArrayDeque<>(chain); !pending.isEmpty(); ) {
+            Member next = pending.pop();
+            Predicate<Passage> holds = proxied -> {
+                HeldLockProof proof = new HeldLockProof(model, member, first, second, onlySession, chain);
+                return !next.isCompiled() && prover.run(proof, next, proxied) && proof.hasSucceeded();
+            };
+            List<Links.Link> links = model.links().to(next).stream()
+                    .filter(link -> !link.caller().equals(next))
+                    .toList();
+            boolean mayBegin = model.mayBegin(next);
+            if ((mayBegin || next.equals(member)) && holds.test(Passage.UNKNOWN)) {
+                hasProof = true;
+                continue;
+            }
+            boolean isEntry =
+                    links.isEmpty() || EntryPoints.of(model.graph()).of(next).isPresent();
+            boolean holdsBehindProxy = model.spring().advice(next).transaction().isPresent()
+                    && holds.test(isEntry ? model.spring().proxies().ofEntry(next) : Passage.ALWAYS);
+            if (!holdsBehindProxy && (isEntry || (mayBegin && !next.equals(member)))) {
+                return false;
+            }
+            links.stream()
+                    .filter(link -> !holdsBehindProxy
+                            || model.spring().proxies().ofLink(link).mayBypass())
+                    .map(Links.Link::caller)
+                    .filter(chain::add)
+                    .forEach(pending::add);
+            hasProof |= holdsBehindProxy;
+        }
+        return hasProof;
+    }
+
+    @Override
+    public boolean comparesEpoch(Member method, int position) {
+        return javaChecks.compares(method, position);
+    }
+}

@@ -1,0 +1,174 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.interpreter.SiteExecution;
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.interpreter.Goal;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.claimcheck.GapListener;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.interpreter.StatementListener;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.claimcheck.MissListener;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.table.TableName;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Follows the paths on which a claim check has found no row, to what they return and to the jobs that they enqueue. */
+final class MissedChecks implements Goal, MissListener, StatementListener, GapListener {
+
+    private static final String BEFORE_CHECK = "before";
+    private static final String BESIDE_MISS = "beside";
+
+    private final TransactionModel model;
+    private final Set<Site> committed = new LinkedHashSet<>();
+    private final Set<Site> ofHolder = new HashSet<>();
+    private final Map<Position, TableName> tables = new HashMap<>();
+    private boolean tellsCaller;
+
+    MissedChecks(TransactionModel model) {
+        this.model = model;
+    }
+
+    /** Whether the first method returns a value of its own after a missed check. */
+    boolean tellsCaller() {
+        return tellsCaller;
+    }
+
+    /**
+     * Returns the enqueued jobs that commit with and without the claim. One that only the loser adds is its reaction.
+     */
+    Stream<WorkerFaults.Fault> followUps(Member first) {
+        return committed.stream().filter(ofHolder::contains).map(site -> {
+            Position statement = new Position(site.member(), site.at());
+            return new WorkerFaults.Fault(
+                    Rule.FencedOutSwallowed,
+                    new Position(first, site.root()),
+                    statement,
+                    Objects.requireNonNull(tables.get(statement)),
+                    "The job that is enqueued at " + statement.describe()
+                            + " commits although a claim check has found no row, so a stale worker adds it too.",
+                    "Enqueue it only after the check has found its row, or throw an unchecked exception if the check finds none.");
+        });
+    }
+
+    @Override
+    public boolean isReachedFrom(Member member) {
+        return (model.has(member, Effect.CHECKS) || model.has(member, Effect.ENQUEUES))
+                && !model.claimMethods().startsOwnJob(member);
+    }
+
+    @Override
+    public State missed(ConnectionId connection, Set<ClaimId> claims, State.Result result) {
+        // A row that is held already is missed for another reason. If the result is unknown, so is the branch that
+        // follows.
+        if (!result.value().constant().isKnown()
+                || result.state()
+                        .on(connection)
+                        .filter(each -> each.held().containsAll(claims))
+                        .isPresent()) {
+            return result.state();
+        }
+        State state = result.state();
+        for (ClaimId claim : claims) {
+            state = state.marked(new Mark.Missed(claim));
+        }
+        for (Transaction.Pending earlier :
+                state.on(connection).stream().flatMap(Transaction::unchecked).toList()) {
+            if (!Collections.disjoint(earlier.unchecked(), claims)) {
+                state = state.update(connection, each -> each.write(as(BESIDE_MISS, earlier.site()), claims));
+            }
+        }
+        return state;
+    }
+
+    @Override
+    public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+        State state =
+                result.state().unmarked(mark -> mark instanceof Mark.Missed missed && checked.contains(missed.claim()));
+        return enqueuedIn(statement)
+                .map(table -> enqueue(statement, table, state))
+                .orElse(state)
+                .giving(result.value());
+    }
+
+    private Optional<TableName> enqueuedIn(Sent statement) {
+        Invocation call = statement.call();
+        if (statement.texts().stream().noneMatch(each -> each.role().enqueues())
+                && model.sql().savesJob(call.body(), call.call())
+                && call.arguments().stream()
+                        .allMatch(each -> each.handle().context().isNone())) {
+            return model.sql()
+                    .jobTableOf(call.body()
+                            .type(call.call().arguments().get(0))
+                            .content()
+                            .name());
+        }
+        return statement.texts().stream()
+                .map(ExecutedSql.Sql::role)
+                .filter(StatementRole::enqueues)
+                .findFirst()
+                .flatMap(StatementRole::rowWrite)
+                .map(each -> model.sql().tableOf(each.table()));
+    }
+
+    private State enqueue(Sent statement, TableName table, State state) {
+        Invocation call = statement.call();
+        Site site = new Site(call.frame().root(call.call()), call.frame().member(), call.span(), BESIDE_MISS, false);
+        tables.put(new Position(site.member(), site.at()), table);
+        // A new entity counts as a claim of its own, which says nothing about the job that it follows.
+        Tracked values =
+                model.sql().savesJob(call.body(), call.call()) ? Tracked.UNKNOWN : Tracked.from(call.operands());
+        Set<ClaimId> claims = new SiteExecution(
+                        call.frame(), site.root(), site.at(), statement.connection(), Set.of(), values, List.of())
+                .claimsIn(state);
+        boolean isMissed = claims.stream().map(Mark.Missed::new).anyMatch(state.marks()::contains);
+        if (!isMissed) {
+            ofHolder.add(site);
+        } else if (state.on(statement.connection()).isEmpty()) {
+            committed.add(site);
+        }
+        return state.update(
+                statement.connection(), each -> each.write(isMissed ? site : as(BEFORE_CHECK, site), claims));
+    }
+
+    @Override
+    public void fail(Site site, Gap fault) {
+        if (site.subject().equals(BESIDE_MISS)) {
+            committed.add(site);
+        }
+    }
+
+    @Override
+    public void returned(List<State.Result> results) {
+        tellsCaller =
+                results.stream().map(each -> each.value().constant()).distinct().count() > 1
+                        && results.stream()
+                                .anyMatch(each -> each.value().constant().isKnown()
+                                        && each.state().marks().stream().anyMatch(Mark.Missed.class::isInstance));
+    }
+
+    private static Site as(String subject, Site site) {
+        return new Site(site.root(), site.member(), site.at(), subject, false);
+    }
+}

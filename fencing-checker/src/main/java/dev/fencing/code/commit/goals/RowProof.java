@@ -1,0 +1,127 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.interpreter.SiteGoal;
+import dev.fencing.code.commit.program.KeyFields;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.rows.RowListener;
+import dev.fencing.code.commit.claimcheck.GapListener;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.claimcheck.PairingListener;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one run of a method shows about some code that changes rows of a claim table. Each site has its own {@link Gap}.
+ */
+abstract class RowProof implements SiteGoal, RowListener, GapListener, PairingListener {
+    final TransactionModel model;
+    final Member member;
+    final Set<ClaimKeys.Pairing> pairings = new HashSet<>();
+    private final Set<Member> chain;
+    private final Map<Member, Set<Span>> visited = new HashMap<>();
+    private final Set<Identity.Step> keyFields = new HashSet<>();
+    private final Set<Identity.Step> assigned = new HashSet<>();
+    private final Set<Span> met = new HashSet<>();
+    private final Map<Span, Gap> gaps = new HashMap<>();
+    private @Nullable Gap limit;
+
+    /** {@code chain} has the member with the sites, and the methods that lead to it on its thread. */
+    RowProof(TransactionModel model, Member member, Set<Member> chain) {
+        this.model = model;
+        this.member = member;
+        this.chain = chain;
+    }
+
+    /**
+     * Returns the site of a call or assignment, if it is of interest. The span of a whole method stands for the
+     * statement that a library runs for it.
+     */
+    abstract Optional<Site> siteAt(Member in, Span code);
+
+    Optional<Gap> gapAt(Span site) {
+        if (limit != null || gaps.containsKey(site)) {
+            return Optional.ofNullable(limit != null ? limit : gaps.get(site));
+        } else if (!Collections.disjoint(keyFields, assigned)) {
+            return Optional.of(RowGaps.CHANGING_KEY);
+        }
+        return met.contains(site) && visited.keySet().stream().allMatch(this::isCovered)
+                ? Optional.empty()
+                : Optional.of(RowGaps.UNKNOWN_ENTITY);
+    }
+
+    /** The run does not enter the methods of a local class, say, which may call the code too. */
+    private boolean isCovered(Member caller) {
+        return model.links().from(caller).stream()
+                .filter(link -> chain.contains(link.callee()))
+                .allMatch(link -> visited.getOrDefault(caller, Set.of())
+                        .contains(link.call().span()));
+    }
+
+    @Override
+    public Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> at) {
+        at.ifPresent(each ->
+                visited.computeIfAbsent(body.member(), key -> new HashSet<>()).add(each.span()));
+        Span code = at.map(Expression::span).orElse(body.member().method().span());
+        return siteAt(body.member(), code).map(Set::of).orElse(Set.of());
+    }
+
+    @Override
+    public boolean isReachedFrom(Member other) {
+        return chain.contains(other) || KeyFields.mayAssign(other, keyFields);
+    }
+
+    @Override
+    public void assume(ClaimKeys.Pairing pairing) {
+        pairings.add(pairing);
+    }
+
+    @Override
+    public void locked(List<Tracked> key) {
+        key.forEach(each -> each.identity().ifPresent(name -> keyFields.addAll(name.path())));
+    }
+
+    @Override
+    public void assigned(KnownField field) {
+        assigned.add(Identity.Step.of(field));
+    }
+
+    /** Notes that the run has reached a site. */
+    public void met(Site site) {
+        if (site.member().equals(member)) {
+            met.add(site.at());
+        }
+    }
+
+    @Override
+    public void fail(Site site, Gap fault) {
+        if (site.member().equals(member)) {
+            gaps.putIfAbsent(site.at(), fault);
+        }
+    }
+
+    @Override
+    public void giveUp(Span root, Gap reason) {
+        limit = reason;
+    }
+
+    /** Returns how many sites have failed, or more than there are after a limit. */
+    int failures() {
+        return limit == null ? gaps.size() : Integer.MAX_VALUE;
+    }
+}

@@ -1,0 +1,101 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.interpreter.SiteExecution;
+import dev.fencing.code.commit.rows.Rows;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Span;
+import dev.fencing.table.RowLock;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Proves that a statement commits only together with a claim check and, if it {@code needsRow}, that it selects the
+ * checked row by its key.
+ */
+final class StatementProof extends RowProof {
+    private final Set<Span> calls;
+    private final boolean needsRow;
+    private RowLock lock = RowLock.OF_HELD_JOB;
+
+    StatementProof(TransactionModel model, Member member, Set<Member> chain, Set<Span> calls, boolean needsRow) {
+        super(model, member, chain);
+        this.calls = calls;
+        this.needsRow = needsRow;
+    }
+
+    RowLock lock() {
+        return lock;
+    }
+
+    @Override
+    Optional<Site> siteAt(Member in, Span code) {
+        return calls.contains(code) && in.equals(member)
+                ? Optional.of(new Site(code, in, code, "", false))
+                : Optional.empty();
+    }
+
+    /**
+     * Like any other write, it must take its values from checked claims only, and keep their locks until it commits.
+     */
+    @Override
+    public State execute(SiteExecution execution, State before) {
+        State state = before;
+        for (Site site : execution.sites()) {
+            met(site);
+            if (state.on(execution.connection()).isEmpty()) {
+                fail(site, Gap.NO_TRANSACTION);
+            }
+            state = state.update(execution.connection(), each -> each.write(site, execution.claimsIn(before)));
+        }
+        return state;
+    }
+
+    @Override
+    public void sent(Sent statement, Rows rows, State state) {
+        Invocation call = statement.call();
+        if (needsRow && !call.sites().isEmpty()) {
+            RowLock weakest = statement.texts().stream()
+                    .map(text -> lockOf(statement, text, rows, state))
+                    .min(Comparator.naturalOrder())
+                    .orElse(RowLock.NONE);
+            lock = Collections.min(List.of(lock, weakest));
+            call.sites().stream().filter(any -> weakest == RowLock.NONE).forEach(site -> fail(site, Gap.NO_CHECK));
+        } else if (needsRow) {
+            // A helper executes the SQL that it is given, and its bindings are not followed.
+            call.frame().call().sites().forEach(site -> fail(site, Gap.UNFOLLOWED));
+        }
+    }
+
+    private RowLock lockOf(Sent statement, ExecutedSql.Sql text, Rows rows, State state) {
+        return text.role().rowWrite().stream()
+                .flatMap(write -> rows.withKey(
+                        model.sql().tableOf(write.table()),
+                        statement.values(text, write.key(), state),
+                        statement.connection(),
+                        state))
+                .map(row -> state.row(row).orElseThrow().lock())
+                .max(Comparator.naturalOrder())
+                .orElse(RowLock.NONE);
+    }
+
+    @Override
+    public void giveUp(Span root, Gap reason) {
+        model.limitedIn(member, reason);
+        super.giveUp(root, reason);
+    }
+
+    @Override
+    public boolean isLost() {
+        return failures() > 0;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.interpreter.Goal;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.counters.SharedCounters;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the faults of a worker's transactions that concern its claim table, whether or not it writes a fenced one. */
+public final class WorkerFaults {
+
+    /**
+     * A fault.
+     *
+     * @param at the expression that leads to the statement, in the nearest method that shows the fault
+     */
+    public record Fault(Rule rule, Position at, Position statement, TableName table, String message, String fix) {}
+
+    private final Prover prover;
+    private final TransactionModel model;
+    private final Declarations declarations;
+    private final Map<Member, List<Fault>> found = new HashMap<>();
+    private @Nullable Set<Member> aboveLongClaims;
+
+    WorkerFaults(Prover prover, Declarations declarations) {
+        this.prover = prover;
+        this.model = prover.model();
+        this.declarations = declarations;
+    }
+
+    /** Returns the faults that show in a method, and in none of its callees. */
+    public List<Fault> in(Member member) {
+        return all(member).stream()
+                .filter(fault -> {
+                    Set<Member> below = Worklist.closure(
+                            List.of(member),
+                            next -> model.callees(next).filter(each -> model.has(each, Effect.CHECKS)));
+                    below.removeAll(model.links().above(Stream.of(member)));
+                    return below.stream()
+                            .flatMap(each -> all(each).stream())
+                            .noneMatch(each -> each.statement().equals(fault.statement()));
+                })
+                .toList();
+    }
+
+    private List<Fault> all(Member member) {
+        if (declarations.claims().isEmpty()
+                || !member.hasBody()
+                || member.isCompiled()
+                || !model.effects().reachesCheck(member)) {
+            return List.of();
+        }
+        return found.computeIfAbsent(
+                member,
+                key -> Stream.concat(followUps(member), rolledBack(member))
+                        .distinct()
+                        .toList());
+    }
+
+    /** A caller with a transaction may still roll back, so the outermost one decides. */
+    private Stream<Fault> followUps(Member member) {
+        MissedChecks goal = new MissedChecks(model);
+        if (!model.has(member, Effect.ENQUEUES)
+                || !isOfWorker(member)
+                || mayBeInTransaction(member)
+                || onlyForwards(member, goal)) {
+            return Stream.empty();
+        }
+        return prover.run(goal, member, model.spring().passage(member))
+                ? goal.followUps(member)
+                : limit(member, "the jobs that it enqueues depend on its claim check");
+    }
+
+    /**
+     * Whether a method has a claim, or begins the transaction of one that has. Further up, no job belongs to a check.
+     */
+    private boolean isOfWorker(Member member) {
+        return hasClaim(member)
+                || (model.mayBegin(member) && model.callees(member).anyMatch(this::hasClaim));
+    }
+
+    private boolean hasClaim(Member member) {
+        return model.claimMethods().isGivenClaim(member)
+                || JobCode.of(model.module()).hasClaim(member)
+                || model.callees(member).anyMatch(model::claims);
+    }
+
+    private boolean mayBeInTransaction(Member member) {
+        return model.waitingFor(List.of(member)).stream()
+                .anyMatch(each -> !each.equals(member) && model.mayBegin(each) && isOfWorker(each));
+    }
+
+    private boolean onlyForwards(Member member, Goal goal) {
+        List<Links.Link> calls = model.links().from(member).stream()
+                .filter(link -> goal.isReachedFrom(link.callee()))
+                .toList();
+        return !model.mayBegin(member)
+                && !model.effects().hasItself(member, Effect.DATABASE)
+                && calls.stream()
+                        .filter(link -> model.has(link.callee(), Effect.ENQUEUES))
+                        .allMatch(link -> model.has(link.callee(), Effect.CHECKS)
+                                && isOfWorker(link.callee())
+                                && !mayBeInTransaction(link.callee()));
+    }
+
+    private Stream<Fault> rolledBack(Member member) {
+        if (!aboveLongClaims().contains(member)) {
+            return Stream.empty();
+        }
+        RolledBackClaims goal = new RolledBackClaims(model, this::repeatsEpochs);
+        return prover.run(goal, member, model.spring().passage(member))
+                ? goal.faults.stream()
+                : limit(member, "it uses its claim after a rollback");
+    }
+
+    /** Returns the methods in and below which a transaction may go on after a claim method has returned. */
+    private Set<Member> aboveLongClaims() {
+        if (aboveLongClaims == null) {
+            Set<Member> waiting = model.claimMethods().withWaitingCallers();
+            aboveLongClaims = model.waitingFor(waiting.stream()
+                    .filter(each -> declarations.claims().stream().anyMatch(this::repeatsEpochs)
+                            && !model.claims(each)
+                            && model.links().from(each).stream()
+                                    .anyMatch(link ->
+                                            waiting.contains(link.callee()) && model.mayBeginAround(each, link.call())))
+                    .toList());
+        }
+        return aboveLongClaims;
+    }
+
+    /** A rollback takes back neither a ticket nor the value of a sequence. */
+    private boolean repeatsEpochs(ClaimTable table) {
+        return !table.hasTicket()
+                && declarations
+                        .claim(model.sql().tableOf(table))
+                        .filter(each -> SharedCounters.in(model.module(), declarations)
+                                .nextValues()
+                                .containsKey(each.epochColumn()))
+                        .isEmpty();
+    }
+
+    private Stream<Fault> limit(Member member, String question) {
+        Position whole = new Position(member, member.method().span());
+        return Stream.of(new Fault(
+                Rule.UnverifiableEpoch,
+                whole,
+                whole,
+                declarations.claims().get(0).name(),
+                "It is not known for " + Gap.name(member) + " whether " + question + ", because "
+                        + Gap.TOO_LONG.problem() + ".",
+                Gap.TOO_LONG.fix()));
+    }
+}

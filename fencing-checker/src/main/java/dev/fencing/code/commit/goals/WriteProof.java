@@ -1,0 +1,215 @@
+package dev.fencing.code.commit.goals;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.interpreter.SiteExecution;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.interpreter.SiteGoal;
+import dev.fencing.code.commit.interpreter.SkippedCallListener;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.claimcheck.FlawListener;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.claimcheck.GapListener;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.claimcheck.PairingListener;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.paths.Write;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.check.StatementRole;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** What one run of a method finds out about the writes that it reaches. */
+final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingListener, SkippedCallListener {
+
+    final Set<Site> met = new HashSet<>();
+    final Map<Site, Gap> faults = new HashMap<>();
+    final Set<Gap> flaws = new LinkedHashSet<>();
+    final Map<Span, Gap> abandoned = new LinkedHashMap<>();
+
+    /** Those of the abandoned expressions below which a mismatch may be hidden. */
+    final Map<Span, Gap> undecided = new LinkedHashMap<>();
+
+    final Set<CheckedWrites.Mismatch> mismatches = new LinkedHashSet<>();
+    final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
+    boolean isComplete;
+
+    private final TransactionModel model;
+    private final Function<Member, List<Write>> writes;
+    private final Predicate<Member> reachesWrite;
+
+    WriteProof(TransactionModel model, Function<Member, List<Write>> writes, Predicate<Member> reachesWrite) {
+        this.model = model;
+        this.writes = writes;
+        this.reachesWrite = reachesWrite;
+    }
+
+    @Override
+    public boolean countsClaims() {
+        return true;
+    }
+
+    @Override
+    public void assume(ClaimKeys.Pairing pairing) {
+        pairings.add(pairing);
+    }
+
+    @Override
+    public Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> code) {
+        return Set.copyOf(sites(
+                root,
+                body.member(),
+                write -> code.isEmpty()
+                        || siteOf(body, write.at()).equals(code.get().span())));
+    }
+
+    /** A write may stand at the SQL that a call is given. */
+    Span siteOf(TypedBody body, Expression write) {
+        boolean isCall = write instanceof Expression.Call
+                || write instanceof Expression.Reference
+                || Trees.changedBy(write).isPresent();
+        return isCall
+                ? write.span()
+                : body.syntax().consumer(write).map(Expression::span).orElse(write.span());
+    }
+
+    List<Site> sites(Span root, Member member, Predicate<Write> wanted) {
+        return (reachesWrite.test(member) ? writes.apply(member) : List.<Write>of())
+                .stream()
+                        .filter(write -> !write.reach().table().hasEpochColumn() && wanted.test(write))
+                        .map(write -> new Site(
+                                root,
+                                member,
+                                write.at().span(),
+                                write.reach().table().name().toString(),
+                                write.reach().managed() && write.sql().isEmpty()))
+                        .toList();
+    }
+
+    @Override
+    public boolean isReachedFrom(Member member) {
+        return (reachesWrite.test(member) && !model.claimMethods().startsOwnJob(member))
+                || model.has(member, Effect.CHECKS_IN_WRITE);
+    }
+
+    @Override
+    public State execute(SiteExecution execution, State before) {
+        Frame frame = execution.frame();
+        findMismatches(frame, execution.root(), execution.at(), execution.values(), execution::roles);
+        Set<ClaimId> seen = execution.values().has(Tracked.Taint.CANDIDATE) ? Set.of(ClaimId.CANDIDATES) : Set.of();
+        State state = before;
+        for (Site site : execution.sites()) {
+            met.add(site);
+            if (state.on(execution.connection()).isPresent()) {
+                state = state.update(
+                        execution.connection(),
+                        each -> each.write(site, ClaimId.union(execution.claimsIn(before), seen)));
+            } else {
+                boolean isElsewhere =
+                        !execution.connection().equals(frame.scope().thread())
+                                || frame.scope().doubt().isEmpty();
+                fail(
+                        site,
+                        isElsewhere
+                                        && state.transactions().keySet().stream()
+                                                .anyMatch(each -> !each.equals(ConnectionId.CALLER))
+                                ? Gap.OTHER_CONNECTION
+                                : frame.scope().doubt().orElse(Gap.NO_TRANSACTION));
+            }
+        }
+        return state;
+    }
+
+    /** A helper may execute the SQL that it is given. */
+    @Override
+    public void handedOver(Invocation call) {
+        Frame frame = call.frame();
+        if (!call.targets().isEmpty() && model.effects().checksInOwnWrite(frame.member())) {
+            findMismatches(
+                    frame,
+                    frame.root(call.call()),
+                    call.span(),
+                    Tracked.from(call.operands()),
+                    () -> model.sql().passedTo(frame.member(), call.span()));
+        }
+    }
+
+    private void findMismatches(Frame frame, Span root, Span at, Tracked values, Supplier<List<StatementRole>> roles) {
+        if (values.claims().size() > 1) {
+            roles.get()
+                    .forEach(role -> role.checkedTable()
+                            .ifPresent(table -> mismatches.add(
+                                    new CheckedWrites.Mismatch(root, frame.member(), at, table, Optional.empty()))));
+        }
+    }
+
+    @Override
+    public void fail(Site site, Gap fault) {
+        faults.putIfAbsent(site, fault);
+    }
+
+    @Override
+    public void giveUp(Span root, Gap limit) {
+        abandoned.putIfAbsent(root, limit);
+        undecided.putIfAbsent(root, limit);
+    }
+
+    /**
+     * The callee's own proof tells apart the claims that it is given, but cannot know where its other values are from.
+     */
+    @Override
+    public void giveUp(Span root, Gap limit, Invocation call) {
+        abandoned.putIfAbsent(root, limit);
+        if (!isUnclaimed(call.receiver())
+                || !IntStream.range(0, call.arguments().size())
+                        .allMatch(i -> isUnclaimed(call.arguments().get(i)) || isWholeClaim(call, i))) {
+            undecided.putIfAbsent(root, limit);
+        }
+    }
+
+    private static boolean isUnclaimed(Tracked value) {
+        return value.claims().isEmpty() && value.closure().isEmpty();
+    }
+
+    private boolean isWholeClaim(Invocation call, int position) {
+        Tracked value = call.arguments().get(position);
+        return value.claims().size() == 1
+                && call.arguments().size() == call.call().arguments().size()
+                && (value.exact()
+                        || call.body()
+                                .type(call.call().arguments().get(position))
+                                .isContainer())
+                && value.closure().isEmpty()
+                && model.targets(call.body(), call.call()).stream().allMatch(target -> {
+                    List<Parameter> parameters = target.method().parameters();
+                    TypedBody body = model.graph().body(target);
+                    return parameters.size() == call.arguments().size()
+                            && model.callee(target).epochs().isEmpty()
+                            && model.types().holdsClaims(body.typeOf(parameters.get(position)));
+                });
+    }
+
+    @Override
+    public void flaw(Gap fault) {
+        flaws.add(fault);
+    }
+}

@@ -1,0 +1,272 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Thrown;
+import dev.fencing.code.commit.spring.ProxyAdvice;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.spring.TransactionRules;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Propagation;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/** Runs code in the transactions of Spring, jOOQ and Jdbi, and behind the other advice of a proxy. */
+record Boundaries(Interpreter run) {
+
+    /** The code inside a boundary. {@code self} is the object on which it runs. */
+    interface Code {
+        List<State.Result> run(Frame frame, Tracked self, State state);
+    }
+
+    /** Calls a method. If the call may or may not pass its bean's proxy, both ways are followed. */
+    List<State.Result> enter(
+            Frame frame, Member method, Span at, Passage proxied, Tracked self, State state, Code code) {
+        ProxyAdvice advice = run.model.spring().advice(method);
+        if (advice.isJdbiTransaction()) {
+            return ofLibrary(
+                    frame,
+                    at,
+                    self,
+                    state,
+                    true,
+                    Gap.name(method),
+                    (inner, handle, start) -> code.run(inner, self.with(handle.handle()), start));
+        }
+        List<State.Result> results = new ArrayList<>();
+        if (proxied.mayBypass()) {
+            results.addAll(code.run(
+                    advice.transaction().isPresent()
+                            ? frame.with(frame.scope().doubting(Gap.bypassedProxy(method)))
+                            : frame,
+                    self,
+                    state));
+        }
+        if (proxied.mayPass() && advice.isAsynchronous()) {
+            results.add(run.detached
+                    .interpret(frame, at, state, false, (inner, start) -> advised(inner, method, at, self, start, code))
+                    .giving(Tracked.UNKNOWN));
+        } else if (proxied.mayPass()) {
+            results.addAll(intercepted(
+                    frame,
+                    state,
+                    advice.isInterceptedOutside(),
+                    (inner, start) -> advised(inner, method, at, self, start, code)));
+        }
+        return results;
+    }
+
+    private List<State.Result> advised(Frame frame, Member method, Span at, Tracked self, State state, Code code) {
+        ProxyAdvice advice = run.model.spring().advice(method);
+        advice.doubt().filter(any -> run.model.has(method, Effect.CHECKS)).ifPresent(run.hooks.flaws::flaw);
+        Code intercepted = (outer, object, entry) ->
+                intercepted(outer, entry, advice.isInterceptedInside(), (inner, start) -> code.run(inner, self, start));
+        if (advice.transaction().isEmpty()) {
+            return intercepted.run(frame, self, state);
+        }
+        TransactionRules rules = advice.transaction().get();
+        boolean isKnown = run.trustsWiring
+                || rules.manager()
+                        .filter(run.model.spring().wiring()::isOwnManager)
+                        .isPresent();
+        return ofSpring(
+                frame,
+                at,
+                isKnown ? rules.propagation() : Propagation.UNKNOWN,
+                rules::rollsBack,
+                Gap.name(method),
+                state,
+                (inner, status, start) ->
+                        intercepted.run(inner.with(inner.scope().inAspect()), self, start));
+    }
+
+    /** Advice such as a cache, a retry or a fallback may skip the code, repeat it, or swallow its exception. */
+    private List<State.Result> intercepted(
+            Frame frame, State entry, boolean isIntercepted, BiFunction<Frame, State, List<State.Result>> code) {
+        if (!isIntercepted) {
+            return code.apply(frame, entry);
+        }
+        return run
+                .repeat(List.of(entry), head -> {
+                    Frame inner = frame.nested();
+                    List<State> ends = new ArrayList<>();
+                    head.forEach(state -> ends.addAll(State.of(code.apply(inner, state))));
+                    inner.exits().all().forEach(exit -> {
+                        frame.exits().add(exit);
+                        ends.add(exit.state());
+                    });
+                    return ends;
+                })
+                .stream()
+                .map(state -> state.giving(Tracked.UNKNOWN))
+                .toList();
+    }
+
+    /** Evaluates a call that runs its callback in a transaction, or on a connection of its own. */
+    Optional<List<State.Result>> callback(Invocation call, State entry) {
+        Frame frame = call.frame();
+        List<Tracked> arguments = call.arguments();
+        if (arguments.isEmpty() || arguments.get(arguments.size() - 1).closure().isEmpty()) {
+            return Optional.empty();
+        }
+        Closure closure = arguments.get(arguments.size() - 1).closure().orElseThrow();
+        Code code = (inner, handle, state) -> run.closure(inner, closure, List.of(handle), state);
+        Span at = call.span();
+        String name = "the callback of " + call.name() + "() in " + frame.name();
+        if (run.model.spring().wiring().isTemplateCall(frame.body(), call.call())) {
+            Set<Propagation> propagations = arguments.size() > 1
+                    ? Set.of(Propagation.UNKNOWN)
+                    : run.model
+                            .spring()
+                            .wiring()
+                            .propagations(frame.member(), frame.body().receiver(call.call()), run.trustsWiring);
+            return Optional.of(propagations.stream()
+                    .sorted()
+                    .flatMap(each -> ofSpring(frame, at, each, thrown -> true, name, entry, code).stream())
+                    .toList());
+        } else if (frame.body().operations(call.call()).stream().anyMatch(Operation.Passes.class::isInstance)
+                && Transactions.passesHandle(call.name())) {
+            return Optional.of(ofLibrary(
+                    frame, at, call.receiver(), entry, !Transactions.nestsBySavepoint(call.name()), name, code));
+        } else if (StatementApis.lendsHandle(call.owner(), call.name())) {
+            ConnectionId connection = ConnectionId.ofSession(run.stack.place(frame, at));
+            return Optional.of(around(
+                    frame,
+                    entry.disconnect(connection),
+                    Tracked.on(connection),
+                    code,
+                    (state, thrown) -> run.ends.commit(state, connection, Gap.mayCommit(name))));
+        }
+        return Optional.empty();
+    }
+
+    /** The caller of the first method may have a transaction, which changes nothing. */
+    private List<State.Result> ofSpring(
+            Frame frame,
+            Span at,
+            Propagation propagation,
+            Predicate<Thrown> rollsBack,
+            String name,
+            State entry,
+            Code code) {
+        Frame.Scope scope = frame.scope();
+        boolean joins = propagation.joins();
+        if (joins && entry.on(scope.thread()).isPresent()) {
+            return around(
+                    frame,
+                    entry,
+                    Tracked.on(scope.thread()),
+                    code,
+                    (state, thrown) -> thrown.filter(rollsBack).isPresent()
+                            ? state.update(scope.thread(), Transaction::markedForRollback)
+                            : state);
+        }
+        ConnectionId connection = joins ? scope.thread() : ConnectionId.ofTransaction(run.stack.place(frame, at));
+        if (!propagation.ensuresTransaction()) {
+            Frame inner = frame.with(scope.on(connection, connection).doubting(Gap.unknownBoundary(name)));
+            return code.run(inner, Tracked.on(ConnectionId.UNKNOWN), entry);
+        }
+        // A savepoint is proved like a transaction of its own, but a rollback to it does not undo the changes to
+        // entities.
+        Frame inner = frame.with(
+                joins
+                        ? scope
+                        : scope.on(connection, propagation == Propagation.NESTED ? ConnectionId.UNKNOWN : connection));
+        boolean followsCommit = joins && run.model.spring().afterCommit().covers(frame.member(), at);
+        boolean isSeparate = !joins && entry.on(scope.thread()).isPresent();
+        return around(
+                inner,
+                entry.with(connection, Optional.of(Transaction.begin(false))),
+                Tracked.on(connection),
+                code,
+                (open, thrown) -> {
+                    State state = run.tracker.loaded().ending(connection, open);
+                    if (followsCommit) {
+                        run.ends.mayCommit(state, Gap.AFTER_COMMIT);
+                    }
+                    if (isSeparate
+                            && thrown.isEmpty()
+                            && state.on(connection)
+                                    .filter(each -> !each.held().isEmpty()
+                                            && each.writes().isEmpty())
+                                    .isPresent()) {
+                        run.hooks.flaws.flaw(Gap.separateCheck(name));
+                    }
+                    return thrown.filter(rollsBack).isPresent()
+                            ? state.rolledBack(connection)
+                            : run.ends.commit(
+                                    state,
+                                    connection,
+                                    () -> thrown.map(each -> Gap.commitsOn(name, each.type(), state.position()))
+                                            .orElseGet(() -> isSeparate
+                                                    ? Gap.separate(name)
+                                                    : Gap.returns(name, state.position())));
+                });
+    }
+
+    /**
+     * Runs a callback of jOOQ or Jdbi. It may commit a transaction around it. {@code mayJoin} is set if, inside another
+     * transaction, it does not roll back on an exception.
+     */
+    private List<State.Result> ofLibrary(
+            Frame frame, Span at, Tracked receiver, State entry, boolean mayJoin, String name, Code code) {
+        boolean isNested = !entry.transactions().isEmpty();
+        if (mayJoin && entry.on(receiver.connection()).isPresent()) {
+            return code.run(frame, receiver, entry);
+        }
+        boolean keepsHandle = mayJoin
+                && !receiver.connection().isNone()
+                && !receiver.connection().equals(ConnectionId.UNKNOWN);
+        ConnectionId connection =
+                keepsHandle ? receiver.connection() : ConnectionId.ofTransaction(run.stack.place(frame, at));
+        boolean rollsBack = !mayJoin || (!isNested && !run.model.mayBeInTransaction(run.stack.first()));
+        Gap outer = Gap.mayCommit(name);
+        State start = run.ends
+                .mayCommit(keepsHandle ? entry : entry.disconnect(connection), outer)
+                .with(connection, Optional.of(Transaction.begin(false)));
+        return around(
+                frame,
+                start,
+                Tracked.on(connection),
+                code,
+                (state, thrown) -> run.ends.mayCommit(
+                        thrown.isPresent() && rollsBack
+                                ? state.rolledBack(connection)
+                                : run.ends.commit(
+                                        state,
+                                        connection,
+                                        () -> thrown.isPresent()
+                                                ? Gap.nested(name)
+                                                : Gap.returns(name, state.position())),
+                        outer));
+    }
+
+    /** Runs code, and then its end on each path, with the exception of that path. */
+    private static List<State.Result> around(
+            Frame frame, State entry, Tracked handle, Code code, BiFunction<State, Optional<Thrown>, State> end) {
+        Frame inner = frame.nested();
+        List<State.Result> results = code.run(inner, handle, entry).stream()
+                .map(each -> end.apply(each.state(), Optional.empty()).giving(each.value()))
+                .toList();
+        inner.exits()
+                .all()
+                .forEach(exit -> frame.exits().add(exit.in(end.apply(exit.state(), Optional.of(exit.thrown())))));
+        results.forEach(each -> frame.exits().raise(each.state(), Thrown.OF_LIBRARY));
+        return results;
+    }
+}

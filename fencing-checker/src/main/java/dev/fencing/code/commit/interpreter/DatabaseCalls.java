@@ -1,0 +1,237 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Thrown;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.commit.claimcheck.CheckResults;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.check.StatementRole;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Sends statements, and the changes of entities, to the {@link Goal}, each on its connection. */
+record DatabaseCalls(Interpreter run) {
+
+    /** The change of an entity is written by the persistence context that has loaded it. */
+    State changeEntity(Frame frame, Expression change, Tracked entity, List<Tracked> operands, State state) {
+        Set<Site> sites = run.hooks.sites.sitesAt(frame.root(change), frame.body(), Optional.of(change)).stream()
+                .filter(site -> run.model.changesEntity(frame.body(), change, site))
+                .collect(Collectors.toSet());
+        if (!sites.isEmpty() && run.tracker.stores().isPresent()) {
+            return run.tracker.stores().get().reached(frame, change, sites, operands, state);
+        }
+        ConnectionId context = entity.handle().context().or(ConnectionId.THREAD);
+        return sites.isEmpty()
+                ? state
+                : run.hooks.sites.execute(
+                        new SiteExecution(
+                                frame,
+                                frame.root(change),
+                                change.span(),
+                                context,
+                                sites,
+                                Tracked.from(operands),
+                                List.of()),
+                        state);
+    }
+
+    /** Runs a statement that a library's method is given. */
+    List<State.Result> direct(Invocation call, State entry) {
+        Frame frame = call.frame();
+        ConnectionId connection = connection(
+                call, run.model.spring().wiring().joinsThread(frame.member(), call.call(), run.trustsWiring));
+        List<ExecutedSql.Sql> sql =
+                run.model.sql().of(frame.body(), call.call(), frame.call().callers());
+        Optional<Closure> callback = call.closures().findFirst();
+        boolean passesConnection = callback.isPresent()
+                && call.arguments().get(0).closure().isPresent()
+                && frame.body().operations(call.call()).contains(new Operation.Passes("java.sql.Connection"));
+        if (!passesConnection) {
+            return execute(
+                    call,
+                    connection,
+                    sql,
+                    run.detached.escape(frame, call.arguments(), entry),
+                    (state, found) -> CheckResults.ofLibrary(call, sql.get(0), found, state));
+        }
+        // The template executes the statement that the callback prepares.
+        Tracked given = Tracked.on(run.connections.lent(call, connection, entry));
+        return run
+                .closure(
+                        frame,
+                        callback.get(),
+                        List.of(given),
+                        run.detached.escape(
+                                frame,
+                                call.arguments().subList(1, call.arguments().size()),
+                                given.connection().equals(connection)
+                                        ? entry
+                                        : run.connections.forget(entry, given.connection(), frame)))
+                .stream()
+                .flatMap(each -> {
+                    List<Tracked> operands = Stream.concat(
+                                    Stream.of(each.value().is(Constant.UNKNOWN)), call.arguments().stream())
+                            .toList();
+                    boolean hasRun = !StatementApis.executesPrepared(call.name());
+                    Invocation whole = new Invocation(frame, call.call(), call.receiver(), operands, call.sites());
+                    List<ExecutedSql.Sql> prepared = run.model
+                            .sql()
+                            .preparedIn(frame.body(), callback.get().code());
+                    return hasRun
+                            ? Stream.of(each)
+                            : execute(
+                                    whole,
+                                    connection,
+                                    prepared,
+                                    each.state(),
+                                    (state, found) -> List.of(state.giving(Tracked.UNKNOWN)))
+                                    .stream();
+                })
+                .toList();
+    }
+
+    /** Runs the statement of a mapper's or repository's method. */
+    List<State.Result> declared(Invocation invocation, Member method, State entry) {
+        Frame frame = invocation.frame();
+        Set<Site> own = run.hooks.sites.sitesAt(
+                frame.root(invocation.call()), run.model.graph().body(method), Optional.empty());
+        Invocation call = new Invocation(
+                frame,
+                invocation.call(),
+                invocation.receiver(),
+                invocation.arguments(),
+                ClaimId.union(own, invocation.sites()));
+        boolean joins = run.model.sql().declared().joinsThread(method)
+                && run.model.spring().wiring().joinsThread(frame.member(), call.call(), run.trustsWiring);
+        ConnectionId connection = connection(call, joins);
+        List<ExecutedSql.Sql> sql = run.model.sql().declared().of(method);
+        State state = run.detached.escape(frame, call.arguments(), entry);
+        run.model
+                .thrownBy(method)
+                .forEach(type -> frame.exits().raise(state.updateAll(Transaction::restarted), Thrown.anyOf(type)));
+        return execute(
+                call,
+                connection,
+                sql,
+                state,
+                (after, found) -> new CheckResults(run.model)
+                        .ofDeclared(method, sql.get(0).role(), found, after));
+    }
+
+    private static ConnectionId connection(Invocation call, boolean joinsThread) {
+        if ((StatementApis.runsLater(call.name()) || isLeftUnexecuted(call))
+                && call.targets().isEmpty()) {
+            return ConnectionId.UNKNOWN;
+        }
+        return call.receiver()
+                .connection()
+                .or(joinsThread ? call.frame().scope().thread() : ConnectionId.UNKNOWN);
+    }
+
+    /** Whoever is given the description of a query's rows runs that query, at any time. */
+    private static boolean isLeftUnexecuted(Invocation call) {
+        BodySyntax syntax = call.frame().syntax();
+        if (syntax.chain(call.call())
+                        .noneMatch(each -> StatementApis.describesRows(
+                                call.body().type(each).name(), call.name()))
+                || call.closures()
+                        .anyMatch(each -> each.parameters() == 1 && call.name().equals("query"))) {
+            return false;
+        }
+        return syntax.calledOn(call.call()).isEmpty()
+                && syntax.initialized(call.call())
+                        .filter(local -> syntax.uses(local).stream()
+                                .allMatch(use -> syntax.calledOn(use).isPresent()
+                                        && syntax.function(use).equals(syntax.function(local))))
+                        .isEmpty();
+    }
+
+    /** Sends a statement. {@code answer} gives the result of a claim check that has, or has not, found its row. */
+    private List<State.Result> execute(
+            Invocation call,
+            ConnectionId connection,
+            List<ExecutedSql.Sql> sql,
+            State entry,
+            BiFunction<State, Boolean, List<State.Result>> answer) {
+        Frame frame = call.frame();
+        List<StatementRole> roles = sql.stream().map(ExecutedSql.Sql::role).toList();
+        Set<Site> sites = call.operands().stream()
+                .map(each -> each.handle().prepared())
+                .reduce(ClaimId.union(call.sites(), frame.call().sites()), ClaimId::union);
+        Tracked value = Handles.loaded(frame, Tracked.from(call.operands()));
+        boolean isLate = sites.stream().anyMatch(Site::managed)
+                && connection.equals(frame.scope().thread());
+        UnaryOperator<State> commits = state -> roles.stream().anyMatch(StatementRole::mayCommit)
+                ? run.ends.mayCommit(state, Gap.mayCommit("the statement of " + call.name() + "() in " + frame.name()))
+                : state;
+        SiteExecution execution = new SiteExecution(
+                frame,
+                frame.root(call.call()),
+                call.span(),
+                isLate ? frame.scope().context() : connection,
+                sites,
+                value,
+                roles);
+        State state = commits.apply(run.hooks.sites.execute(execution, commits.apply(entry)));
+        // After a deadlock, MySQL has rolled back and released the locks, and takes further statements.
+        run.failures.ofLibrary(call, state, state.updateAll(Transaction::restarted));
+        Set<ClaimId> claims = run.checks.of(call, connection, sql, state);
+        StaticType type = call.type();
+        Tracked result = Containers.isValue(type.name()) ? value.with(Tracked.Handle.NONE) : value;
+        Sent statement = new Sent(run.stack, run.checks, call, connection, sql);
+        if (claims.isEmpty()) {
+            boolean isCandidate = result.claims().isEmpty()
+                    && (roles.stream().anyMatch(StatementRole::readsClaims)
+                            || run.model.sql().jobTableOf(type.content().name()).isPresent());
+            return run.ownClaims.isClaim(statement, state)
+                    ? run.ownClaims.send(statement, state.giving(result), answer)
+                    : answered(
+                            statement,
+                            claims,
+                            run.identities.loaded(call, state.giving(result.asCandidate(isCandidate))));
+        }
+        State found = run.checks.hold(connection, claims, state);
+        List<State.Result> results = new ArrayList<>();
+        answer.apply(found, true)
+                .forEach(each -> results.addAll(answered(
+                        statement, claims, each.with(result.is(each.value().constant())))));
+        answer.apply(state, false)
+                .forEach(each -> results.addAll(answered(
+                        statement,
+                        Set.of(),
+                        run.hooks
+                                .misses
+                                .missed(connection, claims, each)
+                                .giving(result.is(each.value().constant())))));
+        return results;
+    }
+
+    private List<State.Result> answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+        return run.tracker
+                .queries()
+                .answered(statement, !checked.isEmpty(), run.hooks.statements.answered(statement, checked, result));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Exits;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.tree.Span;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/** X */
+record DetachedCode(Interpreter run) {
+
+    /** Runs the closures among some values as code whose time and thread are unknown. */
+    State escape(Frame frame, List<Tracked> values, State before) {
+        State state = before;
+        for (Closure closure :
+                values.stream().flatMap(each -> each.closure().stream()).toList()) {
+            List<Tracked> given = Collections.nCopies(Math.max(1, closure.parameters()), Tracked.from(values));
+            state = interpret(
+                    frame,
+                    closure.code().span(),
+                    state,
+                    true,
+                    (inner, start) -> run.closure(inner, closure, given, start));
+        }
+        return state;
+    }
+
+    /**
+     * Runs code that may run now, later or on another thread. It cannot rely on the open transactions, but it may end
+     * them. {@code maySwallow} is set if whoever runs it may catch its exceptions.
+     */
+    State interpret(
+            Frame frame, Span at, State state, boolean maySwallow, BiFunction<Frame, State, List<State.Result>> code) {
+        ConnectionId thread = ConnectionId.ofThread(run.stack.place(frame, at));
+        Frame inner = frame.with(new Frame.Scope(
+                        thread, thread, ConnectionId.NONE, frame.scope().element(), Optional.of(Gap.CALLBACK)))
+                .nested();
+        State start = new State(
+                state.values(),
+                Map.of(ConnectionId.CALLER, Transaction.begin(false).check(Set.of(ClaimId.OF_CALLER))),
+                (state.isInTransaction() && !maySwallow
+                                ? state.unmarked(Mark.IgnoresCaller.class::isInstance)
+                                : state.marked(new Mark.IgnoresCaller()))
+                        .marks(),
+                state.position());
+        List<State> ends = new ArrayList<>();
+        int loads = run.tracker.loaded().count();
+        int skipped = run.skippedCallees;
+        code.apply(inner, start).forEach(each -> ends.add(each.state()));
+        Predicate<State> isDisturbed = end ->
+                end.on(ConnectionId.CALLER).filter(probe -> !probe.failed()).isEmpty();
+        boolean mayHaveFailed = maySwallow && run.skippedCallees > skipped;
+        boolean disturbs = mayHaveFailed
+                || ends.stream().anyMatch(isDisturbed)
+                || (maySwallow
+                        && inner.exits().all().stream().map(Exits.Exit::state).anyMatch(isDisturbed));
+        inner.exits().all().forEach(exit -> ends.add(exit.state()));
+        ends.forEach(each -> run.ends.mayCommit(each, Gap.CALLBACK));
+        // The containers that it has filled now depend on its claims.
+        State after = run.tracker.loaded().count() > loads
+                ? run.tracker.loaded().add(frame, at, Mark.Loaded.How.POSSIBLY, state)
+                : state;
+        for (State end : ends) {
+            after = after.absorb(end);
+        }
+        State result = disturbs ? run.ends.mayCommit(after, Gap.mayCommit("a callback in " + frame.name())) : after;
+        inner.exits()
+                .all()
+                .forEach(exit -> frame.exits()
+                        .add(exit.in(
+                                isDisturbed.test(exit.state()) ? result.updateAll(Transaction::restarted) : result)));
+        return result;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Exits;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** X */
+record FirstMethod(Interpreter run, Member first) {
+
+    void interpret(Passage proxied) {
+        TypedBody body = run.model.graph().body(first);
+        Frame frame = new Frame(
+                new Frame.Call(body, 0, Tracked.INPUT, Optional.empty(), Set.of(), List.of()),
+                0,
+                Frame.Scope.START,
+                List.of(),
+                new Exits());
+        Span whole = first.method().span();
+        boolean isClaim = run.model.types().of(StaticType.of(first.className())) == ClaimTypes.Count.ONE;
+        Tracked self = isClaim
+                ? run.keys.parameter(
+                        TypedBody.RECEIVER,
+                        run.stack.place(frame, whole),
+                        Tracked.INPUT.with(Set.of(new ClaimId(0, false))))
+                : Tracked.INPUT;
+        List<Tracked> arguments = new ArrayList<>();
+        for (Parameter parameter : first.method().parameters()) {
+            arguments.add(run.keys.parameter(
+                    arguments.size(),
+                    run.stack.place(frame, parameter.span()),
+                    input(frame, parameter, arguments.size())));
+        }
+        shareClaim(body, arguments);
+        List<State.Result> ends = run.boundaries.enter(
+                frame,
+                first,
+                whole,
+                proxied,
+                self,
+                State.START,
+                (inner, object, state) -> run.method(
+                        inner,
+                        new Frame.Call(
+                                body, run.stack.place(frame, whole), object, Optional.empty(), Set.of(), List.of()),
+                        arguments,
+                        state));
+        run.hooks.misses.returned(ends);
+        Stream.concat(
+                        ends.stream().map(State.Result::state),
+                        frame.exits().all().stream().map(Exits.Exit::state))
+                .forEach(state -> run.ends.mayCommit(state, Gap.mayCommit("the caller of " + frame.name())));
+    }
+
+    private Tracked input(Frame frame, Parameter parameter, int position) {
+        StaticType type = frame.body().typeOf(parameter);
+        int place = run.stack.place(frame, parameter.span());
+        if (run.model.callee(first).epochs().contains(position)) {
+            return Tracked.INPUT
+                    .with(Set.of(new ClaimId(place, type.isContainer())))
+                    .asEpoch(true);
+        }
+        if (!run.model.types().holdsClaims(type) && !StatementApis.keepsConnection(type.name()) && !run.trustsWiring) {
+            return run.prover.earlierValues.of(first, position);
+        }
+        return StatementApis.keepsConnection(type.name())
+                ? Tracked.on(ConnectionId.ofSession(place))
+                : run.typed(frame, parameter.span(), type, State.START.giving(Tracked.INPUT))
+                        .value();
+    }
+
+    /**
+     * A job's row that is passed beside its epoch is one claim with it. {@code CallOperands} finds a caller that passes
+     * two.
+     */
+    private void shareClaim(TypedBody body, List<Tracked> arguments) {
+        List<Tracked> epochs = arguments.stream().filter(Tracked::epoch).toList();
+        List<Integer> others = IntStream.range(0, arguments.size())
+                .filter(i ->
+                        !arguments.get(i).epoch() && !arguments.get(i).claims().isEmpty())
+                .boxed()
+                .toList();
+        if (epochs.size() == 1 && others.size() == 1) {
+            int position = others.get(0);
+            String type = body.typeOf(first.method().parameters().get(position)).name();
+            if (EpochTypes.of(run.model.module()).isRow(type)) {
+                arguments.set(
+                        position, arguments.get(position).with(epochs.get(0).claims()));
+            }
+        }
+    }
+}

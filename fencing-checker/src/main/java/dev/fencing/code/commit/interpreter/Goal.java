@@ -1,0 +1,19 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.resolve.Member;
+
+/**
+ * A question that the {@link Interpreter} answers in one run. It says which callees matter to it. To learn what happens
+ * on each path, it also implements those of the {@link Hooks} that it needs.
+ */
+public interface Goal {
+
+    /** Whether a method has code that the question is about, or calls one that does. */
+    boolean isReachedFrom(Member member);
+
+    /** Whether a method matters on one path, although it has no such code. */
+    default boolean needs(Member callee, State state) {
+        return false;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.library.ConnectionWrappers;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.StaticType;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Follows connections, prepared statements and persistence contexts through calls that run no statement. */
+record Handles(Interpreter run) {
+
+    /** Returns the database object that a call's result is made from: its receiver, or what a wrapper is given. */
+    Tracked.Handle ofResult(Invocation call, StaticType type) {
+        Set<Site> own = call.sites().stream()
+                .filter(site -> !run.model.changesEntity(call.body(), call.call(), site))
+                .collect(Collectors.toSet());
+        Tracked.Handle handle =
+                wraps(call) ? call.arguments().get(0).handle() : call.receiver().handle();
+        Set<Site> prepared = call.arguments().stream()
+                .map(each -> each.handle().prepared())
+                .reduce(ClaimId.union(handle.prepared(), own), ClaimId::union);
+        return (Containers.isValue(type.name()) && !type.guessed()) || QueryResults.readsColumn(call.name())
+                ? Tracked.Handle.NONE
+                : new Tracked.Handle(connectionOfResult(call, type, handle.connection()), handle.context(), prepared);
+    }
+
+    /** Marks the result of a query as belonging to the current persistence context. */
+    static Tracked loaded(Frame frame, Tracked value) {
+        return value.asExact(false)
+                .with(new Tracked.Handle(
+                        value.connection(),
+                        frame.scope().context(),
+                        value.handle().prepared()));
+    }
+
+    /** Code that is not followed may commit on a connection that it is given. */
+    State handOver(Invocation call, State before) {
+        run.hooks.skippedCalls.handedOver(call);
+        State state = run.tracker.changes().handedOver(call, before);
+        boolean isGiven = call.positions()
+                .anyMatch(i -> !List.of(ConnectionId.NONE, call.receiver().connection())
+                                .contains(call.arguments().get(i).connection())
+                        && !StatementApis.isPartOfStatement(
+                                call.body().type(call.call().arguments().get(i)).name()));
+        return isGiven && !wraps(call) && run.followsDatabase
+                ? run.ends.mayCommit(
+                        state,
+                        Gap.mayCommit(call.name() + "() in " + call.frame().name()))
+                : state;
+    }
+
+    private static ConnectionId connectionOfResult(Invocation call, StaticType type, ConnectionId given) {
+        if (given.isNone() || !call.targets().isEmpty()) {
+            return ConnectionId.NONE;
+        }
+        return !wraps(call) && StatementApis.leadsToPool(call.name(), type.name()) ? ConnectionId.UNKNOWN : given;
+    }
+
+    private static boolean wraps(Invocation call) {
+        return !call.arguments().isEmpty() && ConnectionWrappers.wraps(call.owner(), call.name());
+    }
+}

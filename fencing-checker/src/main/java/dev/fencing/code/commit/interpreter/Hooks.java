@@ -1,0 +1,71 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.rows.ComparisonListener;
+import dev.fencing.code.commit.rows.ComparisonJudge;
+import dev.fencing.code.commit.claimcheck.MissListener;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.claimcheck.FlawListener;
+import dev.fencing.code.commit.rows.EntityListener;
+import dev.fencing.code.commit.rows.RowListener;
+import dev.fencing.code.commit.rows.RowHooks;
+import dev.fencing.code.commit.claimcheck.GapListener;
+import dev.fencing.code.commit.claimcheck.PairingListener;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import java.util.Optional;
+import java.util.Set;
+
+/** Lists the interfaces that a {@link Goal} may implement, each with what happens if it does not. */
+final class Hooks {
+
+    final SiteGoal sites;
+    final OperandGoal operands;
+    final StatementListener statements;
+    final ClaimResultListener claims;
+    final SkippedCallListener skippedCalls;
+    final PairingListener pairings;
+    final GapListener gaps;
+    final FlawListener flaws;
+    final MissListener misses;
+    final RowHooks rows;
+
+    /** {@code listed} knows the claim checks in Java that have been found already. */
+    Hooks(Goal goal, ComparisonJudge listed) {
+        sites = goal instanceof SiteGoal own ? own : new NoSites();
+        operands = goal instanceof OperandGoal own ? own : (call, keys) -> {};
+        statements = goal instanceof StatementListener own ? own : (statement, checked, result) -> result;
+        claims = goal instanceof ClaimResultListener own ? own : result -> result;
+        skippedCalls = goal instanceof SkippedCallListener own ? own : call -> {};
+        pairings = goal instanceof PairingListener own ? own : pairing -> {};
+        gaps = goal instanceof GapListener own ? own : (site, fault) -> {};
+        flaws = goal instanceof FlawListener own ? own : fault -> {};
+        misses = goal instanceof MissListener own ? own : (connection, checked, result) -> result.state();
+        rows = new RowHooks(
+                gaps,
+                flaws,
+                misses,
+                goal instanceof ComparisonJudge own ? own : listed,
+                goal instanceof ComparisonListener own ? own : (frame, test, table, epoch, state) -> {},
+                goal instanceof RowListener own ? own : field -> {},
+                goal instanceof EntityListener own ? Optional.of(own) : Optional.empty());
+    }
+
+    private record NoSites() implements SiteGoal {
+
+        @Override
+        public boolean isReachedFrom(Member member) {
+            return false;
+        }
+
+        @Override
+        public Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> code) {
+            return Set.of();
+        }
+
+        @Override
+        public void giveUp(Span root, Gap limit) {}
+    }
+}

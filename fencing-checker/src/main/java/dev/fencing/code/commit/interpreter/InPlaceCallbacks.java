@@ -1,0 +1,182 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Thrown;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.library.CallbackUse;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.EmptyRows;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Runs the callbacks that a library calls before it returns, and whose exceptions it lets out. */
+record InPlaceCallbacks(Interpreter run) {
+
+    Optional<List<State.Result>> call(Invocation call, State state) {
+        List<Closure> closures = call.closures().toList();
+        if (closures.isEmpty() || !runsInPlace(call)) {
+            return Optional.empty();
+        }
+        if (CallbackUse.of(call.owner(), call.name()).mayRepeat()) {
+            return Optional.of(forElements(call, closures, state));
+        }
+        // The library's own handlers run before and after the callback.
+        call.frame().exits().raise(state, Thrown.ANY_UNCHECKED);
+        List<State.Result> results = run.closure(call.frame(), closures.get(0), List.of(), state);
+        results.forEach(each -> call.frame().exits().raise(each.state(), Thrown.ANY_UNCHECKED));
+        return Optional.of(results);
+    }
+
+    /** Runs the callbacks of an optional, a collection, or a sequential stream that is used up where it is built. */
+    private List<State.Result> forElements(Invocation call, List<Closure> closures, State entry) {
+        Frame frame = call.frame();
+        Tracked rows = call.receiver();
+        boolean isEmpty = rows.constant().equals(Constant.NO_ROWS);
+        List<State.Result> results = new ArrayList<>();
+        List<Closure> ofElements = new ArrayList<>(closures);
+        if (PlainCalls.takesFallback(call.name())
+                && call.arguments().get(call.arguments().size() - 1).closure().isPresent()) {
+            Closure fallback = ofElements.remove(ofElements.size() - 1);
+            for (State.Result each : rows.constant().equals(Constant.ROWS)
+                    ? List.<State.Result>of()
+                    : run.closure(frame, fallback, List.of(), entry)) {
+                if (call.name().equals("orElseThrow")) {
+                    Optional<String> created = Optional.of(fallback.code())
+                            .filter(code -> Trees.methodOf(code).equals("new"))
+                            .flatMap(code -> frame.body().types().named(((Expression.Reference) code).target()));
+                    run.expressions.raise(frame, each, created);
+                } else {
+                    results.add(each);
+                }
+            }
+            if (isEmpty) {
+                return results;
+            }
+        } else if (isEmpty && PlainCalls.visitsRows(call.name())) {
+            return List.of(
+                    entry.giving(EmptyRows.answer(call.name()) == EmptyRows.Answer.EMPTY ? rows : Tracked.UNKNOWN));
+        }
+        List<Tracked> returned = new ArrayList<>(List.of(rows));
+        List<Tracked> given = Stream.concat(
+                        Stream.of(rows),
+                        call.arguments().stream().filter(each -> each.closure().isEmpty()))
+                .toList();
+        StaticType element =
+                frame.body().type(frame.body().receiver(call.call())).element();
+        List<State> ends = run.repeat(List.of(entry), state -> withoutLocals(ofElements, state), head -> {
+            List<State> next = new ArrayList<>();
+            for (State state : head) {
+                Tracked any = Tracked.from(given)
+                        .asExact(rows.exact())
+                        .with(rows.handle().onlyContext());
+                Span at = ofElements.isEmpty()
+                        ? call.span()
+                        : ofElements.get(0).code().span();
+                State.Result one = run.typed(
+                        frame, at, element, run.identities.element(frame, at, call.owner(), rows, state.giving(any)));
+                Frame inner = frame.with(frame.scope()
+                        .at(one.value().claim().filter(claim -> !any.claims().contains(claim))));
+                for (Closure closure : ofElements) {
+                    // A second parameter, such as the key of a map, belongs to no one claim.
+                    List<Tracked> arguments = closure.parameters() > 1
+                            ? Collections.nCopies(closure.parameters(), any)
+                            : List.of(one.value());
+                    for (State.Result each : run.closure(inner, closure, arguments, one.state())) {
+                        next.add(each.state());
+                        Set<ClaimId> claims = each.value().claims();
+                        returned.add(each.value()
+                                .with(
+                                        any.claims().containsAll(one.value().claims())
+                                                ? claims
+                                                : ClaimId.without(
+                                                        claims, one.value().claims())));
+                    }
+                }
+            }
+            return next;
+        });
+        boolean maps = Callbacks.flow(call.name()) == Callbacks.Flow.MAP;
+        Tracked value = Tracked.from(maps || call.name().startsWith("compute") ? returned : given)
+                .asExact(maps ? returned.stream().allMatch(Tracked::exact) : rows.exact())
+                .asEpoch(!maps && rows.epoch())
+                .named(rows.identity()
+                        .filter(any -> ClaimTypes.isOptional(call.owner())
+                                ? !maps
+                                : !Containers.returnsElement(call.name(), 1)))
+                .with((maps ? returned.get(returned.size() - 1) : rows).handle().onlyContext());
+        for (State state : ends) {
+            frame.exits()
+                    .raise(state, PlainCalls.throwsOnlyItsOwn(call.owner()) ? Thrown.OF_LIBRARY : Thrown.ANY_UNCHECKED);
+            results.add(run.typed(frame, call.span(), call.type(), state.giving(value)));
+        }
+        return results;
+    }
+
+    private State withoutLocals(List<Closure> closures, State state) {
+        return closures.size() == 1 && closures.get(0).code() instanceof Expression.Lambda lambda
+                ? run.withoutLocals(closures.get(0).definedIn(), lambda.span(), lambda.parameters(), state)
+                : state;
+    }
+
+    boolean runsInPlace(Invocation call) {
+        BodySyntax syntax = call.frame().syntax();
+
+        // Without a class path, the stream of a list, and its first element, may have the type of that list.
+        Optional<String> begun = Trees.chain(call.call()).stream()
+                .filter(step -> step.span().end() < call.span().end()
+                        && (step.name().equals("stream") || PlainCalls.endsStream(step.name())))
+                .max(Comparator.comparingInt(step -> step.span().end()))
+                .map(Expression.Call::name)
+                .filter(any ->
+                        call.owner().equals("java.util.List") && call.receiver().object() instanceof RowValue);
+        if (begun.filter(each -> each.startsWith("find")).isPresent()) {
+            return true;
+        } else if (!PlainCalls.isStream(call.owner()) && !begun.equals(Optional.of("stream"))) {
+            // The further argument of forEach, in a concurrent map, is its threshold for other threads.
+            return !CallbackUse.of(call.owner(), call.name()).maySwallow()
+                    && !(call.name().equals("forEach") && call.arguments().size() > 1)
+                    && Trees.chain(call.call()).stream()
+                            .noneMatch(step -> step.name().startsWith("parallel"));
+        }
+        Expression.Call last = call.call();
+        while (!PlainCalls.endsStream(last.name())
+                && syntax.consumer(last).isEmpty()
+                && syntax.parent(last).orElse(null) instanceof Expression.Call next) {
+            last = next;
+        }
+        List<Expression.Call> steps = Trees.chain(last);
+        // The stages of a stream take turns, so the order is known only if one of them uses the database.
+        return PlainCalls.endsStream(last.name())
+                && steps.stream()
+                        .anyMatch(step -> call.body().targets(step).isEmpty()
+                                && PlainCalls.beginsSequentialStream(
+                                        step.name(), step.arguments().size()))
+                && steps.stream().noneMatch(step -> step.name().startsWith("parallel"))
+                && steps.stream()
+                                .dropWhile(step -> !PlainCalls.beginsSequentialStream(
+                                        step.name(), step.arguments().size()))
+                                .filter(step -> step.arguments().stream()
+                                        .anyMatch(each -> run.model.reachesDatabase(call.body(), each)))
+                                .count()
+                        < 2;
+    }
+}

@@ -1,0 +1,138 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.KnownValues;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.EmptyRows;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import java.util.List;
+import java.util.Optional;
+
+/** Evaluates the calls of methods that are not the application's own. */
+record LibraryCalls(Interpreter run) {
+
+    List<State.Result> call(Invocation call, State state) {
+        return run.boundaries
+                .callback(call, state)
+                .or(() -> run.connections.call(call, state).map(List::of))
+                .or(() -> run.model.sql().isStatement(call.body(), call.call())
+                        ? Optional.of(run.database.direct(call, state))
+                        : Optional.empty())
+                .or(() -> assertion(call, state))
+                .or(() -> new RowCalls(run).call(call, state))
+                .or(() -> new InPlaceCallbacks(run).call(call, state))
+                .or(() -> known(call, state))
+                .or(() -> call.name().equals("isEmpty") || call.name().equals("isPresent")
+                        ? KnownValues.testsAbsence(call.receiver(), call.name().equals("isEmpty"), state)
+                        : Optional.empty())
+                .orElseGet(() -> unknown(call, state));
+    }
+
+    private Optional<List<State.Result>> known(Invocation call, State entry) {
+        return KnownValues.call(call.owner(), call.name(), call.receiver(), call.arguments())
+                .map(value -> {
+                    State state = run.tracker
+                            .tests()
+                            .usedOtherwise(call.operands(), run.detached.escape(call.frame(), call.arguments(), entry));
+                    run.failures.ofLibrary(call, state, state);
+                    return List.of(state.giving(value));
+                });
+    }
+
+    /** Any other method may throw, and may run its callbacks at any time. */
+    List<State.Result> unknown(Invocation call, State entry) {
+        Frame frame = call.frame();
+        State state = run.handles.handOver(call, run.detached.escape(frame, call.arguments(), entry));
+        state = run.database.changeEntity(frame, call.call(), call.receiver(), call.operands(), state);
+        state = run.tracker.loaded().flushedOrCleared(call, state);
+        if (run.followsRows && run.model.jobLoads().mayLoad(frame.body(), call.call())) {
+            state = run.tracker.loaded().add(frame, call.span(), Mark.Loaded.How.POSSIBLY, state);
+        }
+        if (!frame.body().types().callees().logs(call.call())
+                && frame.body().field(call.call()).isEmpty()) {
+            run.failures.ofLibrary(call, state, state);
+        }
+        return List.of(derived(call, state));
+    }
+
+    /** Returns the result of a method whose body is not followed. */
+    State.Result derived(Invocation call, State state) {
+        Frame frame = call.frame();
+
+        boolean creates = call.name().equals(BodySyntax.CONSTRUCTOR);
+        boolean isStatic = creates
+                || (call.call().receiver().isPresent()
+                        && frame.body().types().isStatic(call.call())
+                        && !frame.syntax().isReference(call.call()));
+        StaticType type = frame.body().type(creates ? call.call().receiver().orElseThrow() : call.call());
+        State.Result result = run.identities.ofCall(call, type, isStatic, derived(call, type, isStatic, state));
+        return run.tracker
+                .stores()
+                .filter(any -> creates)
+                .map(each -> result.with(each.claimedRows().constructed(call, type.name(), result.value())))
+                .orElse(result);
+    }
+
+    private State.Result derived(Invocation call, StaticType type, boolean isStatic, State state) {
+        Frame frame = call.frame();
+        Tracked receiver = call.receiver();
+        boolean creates = call.name().equals(BodySyntax.CONSTRUCTOR);
+        Tracked.Handle handle = run.handles.ofResult(call, type);
+        if (call.arguments().isEmpty() && !isStatic) {
+            boolean measures = Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE;
+            State.Result part =
+                    run.expressions.part(frame, call.call(), state.giving(measures ? Tracked.UNKNOWN : receiver));
+            boolean unwraps = receiver.epoch() && Containers.isContainer(call.owner());
+            return part.with(part.value().with(handle).asEpoch(part.value().epoch() || unwraps));
+        }
+        ClaimTypes.Count count = run.model.types().of(type);
+        List<Tracked> given = call.arguments().stream()
+                .filter(each -> each.closure().isEmpty())
+                .toList();
+        boolean exact = count == ClaimTypes.Count.NONE
+                ? isStatic && given.size() == 1 && given.get(0).exact() && !PlainCalls.computes(call.owner())
+                : receiver.exact()
+                        && given.stream()
+                                .allMatch(each -> each.exact()
+                                        || (!isStatic && each.claims().isEmpty())
+                                        || (creates && given.stream().anyMatch(Tracked::epoch)));
+        State.Result result =
+                state.giving(Tracked.from(call.operands()).asExact(exact).with(handle));
+        // What is looked up by one claim, as in a map, may be another one.
+        boolean mayBeOther =
+                count == ClaimTypes.Count.ONE && !creates && receiver.claim().isEmpty() && exact;
+        return mayBeOther ? run.fresh(frame, call.span(), false, result) : run.typed(frame, call.span(), type, result);
+    }
+
+    /** Ends the path if a method throws for the value that it is given. */
+    private Optional<List<State.Result>> assertion(Invocation call, State state) {
+        Optional<Constant> refused = PlainCalls.refusedBy(call.owner(), call.name())
+                .map(each -> switch (each) {
+                    case FALSE -> Constant.FALSE;
+                    case NULL -> Constant.NULL;
+                    case EMPTY -> Constant.NO_ROWS;
+                });
+        boolean fails = refused.isPresent()
+                ? !call.arguments().isEmpty()
+                        && call.arguments().get(0).constant().equals(refused.get())
+                : call.receiver().constant().equals(Constant.NO_ROWS)
+                        && call.arguments().stream()
+                                .allMatch(each -> each.closure().isEmpty())
+                        && (call.name().equals("get")
+                                || (EmptyRows.requiresRow(call.name())
+                                        && call.arguments().isEmpty()));
+        if (fails) {
+            run.failures.ofLibrary(call, state, state);
+        }
+        return fails ? Optional.of(List.of()) : Optional.empty();
+    }
+}

@@ -1,0 +1,38 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.budget.Budget;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Remembers the methods that have exhausted a proof's budget, so that each of their callers need not do so again. */
+final class LongCalls {
+
+    private final Set<List<Object>> exhausting = new HashSet<>();
+
+    <T> T run(Goal goal, Frame.Call call, List<Tracked> arguments, State state, Supplier<T> body) {
+        // The steps of a callback are those of the caller that has passed it.
+        if (call.self().closure().isPresent()
+                || arguments.stream().anyMatch(each -> each.closure().isPresent())) {
+            return body.get();
+        }
+        List<Object> key = List.of(
+                goal.getClass(),
+                call.body().member(),
+                arguments.stream().map(Tracked::constant).toList(),
+                state.isInTransaction());
+        Budget.spend(exhausting.contains(key) ? Budget.MAX_STEPS + 1 : 0);
+        long before = Budget.spent();
+        try {
+            return body.get();
+        } finally {
+            if (Budget.isSpent() && Budget.spent() - before > Budget.MAX_STEPS / 2) {
+                exhausting.add(key);
+            }
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.rows.ComparisonJudge;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.budget.Budget;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.resolve.Member;
+
+/**
+ * Answers {@link Goal}s about one program. It gives each an {@link Interpreter} and a budget, and keeps what their runs
+ * share.
+ */
+public final class Prover {
+
+    final EarlierValues earlierValues;
+    final LongCalls longCalls = new LongCalls();
+    private final TransactionModel model;
+    private final ComparisonJudge listed;
+
+    /** {@code listed} knows the claim checks in Java on which a proof may rely. */
+    public Prover(TransactionModel model, ComparisonJudge listed) {
+        this.model = model;
+        this.listed = listed;
+        this.earlierValues = new EarlierValues(this);
+    }
+
+    public TransactionModel model() {
+        return model;
+    }
+
+    /** Runs a method with unknown arguments, and returns whether that finished within its budget. */
+    public boolean run(Goal goal, Member member, Passage proxied) {
+        Hooks hooks = new Hooks(goal, listed);
+        boolean isComplete = new Budget().attempt(() -> new Interpreter(this, goal, hooks, member).run(proxied));
+        if (!isComplete) {
+            hooks.sites.giveUp(member.method().span(), Gap.TOO_LONG);
+        }
+        return isComplete;
+    }
+}

@@ -1,0 +1,292 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.rows.ReadColumns;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Thrown;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.EmptyRows;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Follows locked rows through generated setters, and through the optionals, lists, streams and arithmetic of the JDK.
+ */
+record RowCalls(Interpreter run) {
+    /** Runs some code for one element, and returns its results. */
+    interface Visit {
+        List<State.Result> of(Tracked element, State state);
+    }
+
+    Optional<List<State.Result>> call(Invocation call, State state) {
+        if (!run.followsRows) {
+            return Optional.empty();
+        }
+        Optional<KnownField> field =
+                call.body().field(call.call()).filter(any -> call.arguments().size() == 1);
+        if (field.isPresent()) {
+            return Optional.of(set(call, field.get(), state));
+        } else if (call.operands().stream().noneMatch(each -> each.object() instanceof RowValue)) {
+            return Optional.empty();
+        }
+        Optional<List<State.Result>> results = run.tracker
+                .tests()
+                .call(call, state)
+                .or(() -> computed(call, state).map(each -> List.of(state.giving(each))))
+                .or(() -> ofContainer(call, state));
+        results.ifPresent(any -> call.frame().exits().raise(state, Thrown.OF_LIBRARY));
+        return results;
+    }
+
+    private List<State.Result> set(Invocation call, KnownField field, State state) {
+        // Lombok's withStatus makes a copy.
+        boolean isSetter = call.name().startsWith("set")
+                || call.name().equals(field.field().name());
+        return run.libraries.unknown(call, state).stream()
+                .flatMap(result -> !isSetter
+                        ? Stream.of(result)
+                        : run
+                                .tracker
+                                .changes()
+                                .store(
+                                        call.frame(),
+                                        call.call(),
+                                        field,
+                                        call.receiver(),
+                                        call.arguments().get(0),
+                                        result.state())
+                                .stream()
+                                .map(each -> each.giving(
+                                        call.receiver().object() instanceof RowValue
+                                                ? call.receiver()
+                                                : result.value())))
+                .toList();
+    }
+
+    /** Returns the value that is greater than a column by a constant. */
+    static Tracked plus(Tracked one, Tracked other) {
+        Tracked sum = Tracked.from(List.of(one, other));
+        Tracked base = one.object() instanceof RowValue ? one : other;
+        Constant added = (one.object() instanceof RowValue ? other : one).constant();
+        if (base.object() instanceof RowValue.Column column
+                && column.isAsRead()
+                && column.added() == 0
+                && added.isNumber()
+                && added.number() > 0) {
+            return sum.holding(new RowValue.Column(column.row(), column.attribute(), true, added.number()));
+        }
+        return base.object() instanceof RowValue.Others ? sum.holding(base.object()) : sum;
+    }
+
+    private Optional<Tracked> computed(Invocation call, State state) {
+        List<Tracked> given = call.arguments();
+        Tracked receiver = call.receiver();
+        if (receiver.object() instanceof RowValue.Whole whole
+                && !run.tracker.rows().source(whole.row()).isManaged()
+                && !Containers.isContainer(call.owner())
+                && ReadColumns.label(call.call()).isPresent()) {
+            return ReadColumns.label(call.call())
+                    .map(label -> run.tracker
+                            .rows()
+                            .column(whole.row(), label, state.giving(Tracked.from(List.of(receiver)))));
+        } else if (receiver.object() instanceof RowValue.Column column
+                && call.name().startsWith("plus")
+                && run.tracker.rows().source(column.row()).mapping().isLease(column.attribute())) {
+            // A heartbeat plus a timeout is the end of the lease.
+            return Optional.of(Tracked.from(call.operands()).holding(column));
+        }
+        return Optional.ofNullable(
+                switch (Names.simple(call.owner()) + "." + call.name() + "/" + given.size()) {
+                    case "Math.incrementExact/1" -> plus(given.get(0), Tracked.of(Constant.of(1)));
+                    case "Math.addExact/2" -> plus(given.get(0), given.get(1));
+                    case "OptionalLong.of/1", "OptionalInt.of/1", "List.copyOf/1", "Collections.unmodifiableList/1" ->
+                        given.get(0);
+                    default -> null;
+                });
+    }
+
+    private Optional<List<State.Result>> ofContainer(Invocation call, State state) {
+        Tracked rows = call.receiver();
+        if (rows.object() instanceof RowValue.OneOf only
+                && only.constants().size() == 1
+                && rows.constant().equals(Constant.ROWS)
+                && call.name().equals("orElse")) {
+            return Optional.of(List.of(
+                    state.giving(rows.is(only.constants().iterator().next()).holding(null))));
+        }
+        boolean isValue = rows.object() instanceof RowValue.Column column
+                && !column.attribute().equals(ReadColumns.ONLY_VALUE)
+                && !ClaimTypes.isOptional(call.owner());
+        if (isValue
+                || !(rows.object() instanceof RowValue.OfRow || rows.object() instanceof RowValue.Others)
+                || run.model.graph().isApplication(call.owner())
+                || rows.constant().equals(Constant.NO_ROWS)) {
+            return Optional.empty();
+        }
+        List<Closure> closures = call.closures().toList();
+        String name = call.name();
+        boolean isBatch = rows.object() instanceof RowValue.Batch;
+        if (Set.of("stream", "toList", "list", "optional", "getContent").contains(name)
+                || (name.equals("collect")
+                        && call.call().arguments().stream()
+                                .allMatch(each -> Trees.methodOf(each).matches("to(Unmodifiable)?List")))) {
+            return Optional.of(List.of(state.giving(rows)));
+        } else if (isBatch && name.equals("isEmpty")) {
+            return Optional.of(List.of(state.giving(false)));
+        } else if (name.equals("findFirst") || name.equals("findAny")) {
+            return Optional.of(isBatch ? picked(call, state) : List.of(state.giving(rows)));
+        } else if (name.equals("get")
+                || EmptyRows.requiresRow(name)
+                || (name.equals("orElse") && call.arguments().get(0).constant().equals(Constant.NULL))) {
+            if (!closures.isEmpty() && !rows.constant().equals(Constant.ROWS)) {
+                new InPlaceCallbacks(run).call(call.in(call.frame(), Tracked.of(Constant.NO_ROWS)), state);
+            }
+            return Optional.of(
+                    isBatch
+                            ? picked(call, state)
+                            : List.of(state.giving(rows.is(
+                                    rows.constant().equals(Constant.ROWS) && rows.object() instanceof RowValue.Whole
+                                            ? Constant.NOT_NULL
+                                            : Constant.UNKNOWN))));
+        } else if (closures.isEmpty()
+                || closures.size() < call.arguments().size()
+                || !Set.of("filter", "map", "flatMap", "peek", "forEach", "ifPresent", "ifPresentOrElse")
+                        .contains(name)
+                || !new InPlaceCallbacks(run).runsInPlace(call)) {
+            return Optional.empty();
+        }
+        if (ClaimTypes.isOptional(call.owner())) {
+            return Optional.of(ofOptional(call, closures, state));
+        }
+        return name.equals("flatMap") || (!name.equals("filter") && maySkip(call))
+                ? Optional.empty()
+                : Optional.of(
+                        isBatch || rows.object() instanceof RowValue.Others
+                                ? ofBatch(call, closures.get(0), state)
+                                : ofOptional(call, closures, state));
+    }
+
+    /** Whether a stream may end without giving each element to this stage. */
+    private static boolean maySkip(Invocation call) {
+        return Trees.chain(call.frame().syntax().lastOfChain(call.call())).stream()
+                .filter(step -> step.span().end() > call.span().end())
+                .anyMatch(step -> !Set.of("filter", "map", "peek", "forEach", "toList", "collect")
+                        .contains(step.name()));
+    }
+
+    private List<State.Result> picked(Invocation call, State state) {
+        return List.of(state.giving(element(call.receiver())), skipped(call, state));
+    }
+
+    private State.Result skipped(Invocation call, State state) {
+        return (call.receiver().object() instanceof RowValue.Batch batch
+                        ? state.withRow(
+                                batch.row(),
+                                each -> each.with(new LockedRow.Skipped(run.stack.place(call.frame(), call.span()))))
+                        : state)
+                .giving(others(call.receiver()));
+    }
+
+    private List<State.Result> ofOptional(Invocation call, List<Closure> closures, State state) {
+        Tracked rows = call.receiver();
+        Tracked none = Tracked.UNKNOWN.is(Constant.NO_ROWS);
+        List<State.Result> results = new ArrayList<>();
+        if (!rows.constant().equals(Constant.ROWS)) {
+            results.addAll(
+                    closures.size() > 1
+                            ? run.closure(call.frame(), closures.get(1), List.of(), state)
+                            : List.of(state.giving(none)));
+        }
+        for (State.Result each :
+                run.closure(call.frame(), closures.get(0), List.of(rows.is(Constant.UNKNOWN)), state)) {
+            Tracked value = each.value();
+            switch (call.name()) {
+                case "filter" ->
+                    Stream.of(true, false)
+                            .filter(value::mayBe)
+                            .forEach(truth -> results.add(each.with(truth ? rows.is(Constant.ROWS) : none)));
+                case "map" ->
+                    results.add(each.with(
+                            value.constant().equals(Constant.NULL)
+                                    ? none
+                                    : value.constant().isBoolean()
+                                            ? value.is(Constant.ROWS)
+                                                    .holding(new RowValue.OneOf(Set.of(value.constant())))
+                                            : value.is(value.constant().isKnown() ? Constant.ROWS : Constant.UNKNOWN)));
+                case "peek" -> results.add(each.with(rows));
+                default -> results.add(each);
+            }
+        }
+        return results;
+    }
+
+    private List<State.Result> ofBatch(Invocation call, Closure closure, State state) {
+        Tracked rows = call.receiver();
+        List<State.Result> results = new ArrayList<>();
+        for (State.Result each :
+                forEach(rows, state, (element, start) -> run.closure(call.frame(), closure, List.of(element), start))) {
+            Tracked value = each.value();
+            if (call.name().equals("filter")) {
+                Stream.of(true, false)
+                        .filter(value::mayBe)
+                        .forEach(truth -> results.add(truth ? each.with(rows) : skipped(call, each.state())));
+            } else {
+                results.add(each.with(
+                        !call.name().equals("map")
+                                        || Objects.equals(
+                                                value.object(), element(rows).object())
+                                ? rows
+                                : Tracked.from(List.of(value))));
+            }
+        }
+        return results;
+    }
+
+    /**
+     * Visits the followed row of a batch once, with any number of others before and after it. Each result has the value
+     * of that one visit.
+     */
+    List<State.Result> forEach(Tracked rows, State entry, Visit visit) {
+        Function<State, List<State>> others = start -> run.repeat(
+                List.of(start),
+                head -> head.stream()
+                        .flatMap(state -> visit.of(others(rows), state).stream())
+                        .map(State.Result::state)
+                        .toList());
+        return State.Result.merge(others.apply(entry).stream()
+                .flatMap(state -> rows.object() instanceof RowValue.Batch
+                        ? visit.of(element(rows), state).stream()
+                                .flatMap(own ->
+                                        others.apply(own.state()).stream().map(end -> end.giving(own.value())))
+                        : Stream.of(state.giving(rows)))
+                .toList());
+    }
+
+    private static Tracked element(Tracked rows) {
+        return rows.object() instanceof RowValue.Batch batch
+                ? rows.with(Set.<ClaimId>of())
+                        .is(Constant.UNKNOWN)
+                        .named(Optional.empty())
+                        .holding(new RowValue.Whole(batch.row()))
+                : rows;
+    }
+
+    private static Tracked others(Tracked rows) {
+        return Tracked.UNKNOWN.with(rows.handle()).holding(new RowValue.Others());
+    }
+}

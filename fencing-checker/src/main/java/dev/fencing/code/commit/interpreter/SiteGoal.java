@@ -1,0 +1,46 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import java.util.Optional;
+import java.util.Set;
+
+/** A proof about certain statements, its {@link Site}s. It must fail for any that the run does not meet. */
+public interface SiteGoal extends Goal {
+
+    /** Returns the sites that an expression executes or prepares. Without one, returns those of an abstract method. */
+    Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> code);
+
+    /** Returns the state after a statement has been sent. */
+    default State execute(SiteExecution execution, State state) {
+        return state;
+    }
+
+    /** Notes that an expression of the first method leads to code that is not followed. */
+    void giveUp(Span root, Gap limit);
+
+    /** The same if that code is the callee of one call. */
+    default void giveUp(Span root, Gap limit, Invocation call) {
+        giveUp(root, limit);
+    }
+
+    /** Whether the proof has failed, so that the rest of the code need not run. */
+    default boolean isLost() {
+        return false;
+    }
+
+    /** Whether a claim that has found its row counts as a check; see {@code OwnClaims}. */
+    default boolean countsClaims() {
+        return false;
+    }
+
+    /** Whether pools and transaction managers that are not the application's default ones are assumed to match. */
+    default boolean trustsWiring() {
+        return false;
+    }
+}

@@ -1,0 +1,325 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.state.Thrown;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Evaluates calls, and follows those into the application's own methods that matter to a transaction. */
+record SourceCalls(Interpreter run) {
+
+    List<State.Result> call(Frame frame, Expression.Call call, State entry) {
+        boolean isStatic = call.name().equals(BodySyntax.CONSTRUCTOR)
+                || frame.body().types().isStatic(call);
+        List<Expression> operands = Stream.concat(
+                        call.receiver().filter(any -> !isStatic).stream(), call.arguments().stream())
+                .toList();
+        List<State.Result> results = new ArrayList<>();
+        for (State state : run.expressions.operands(frame, operands, entry)) {
+            Tracked receiver = call.receiver().isEmpty()
+                    ? frame.call().self()
+                    : isStatic
+                            ? Tracked.INPUT
+                            : state.get(frame.slot(call.receiver().get().span()));
+            List<Tracked> arguments = ExpressionInterpreter.valuesOf(frame, call.arguments(), state);
+            results.addAll(apply(
+                    frame,
+                    call,
+                    receiver,
+                    arguments,
+                    stored(frame, call, operands, state).at(frame, call.span())));
+        }
+        return results;
+    }
+
+    /** Calls a method reference. Without an object of its own, it may take its first argument for one. */
+    List<State.Result> reference(Frame frame, Closure closure, List<Tracked> arguments, State state) {
+        Expression.Call call = frame.syntax().asCall(closure.code());
+        List<Member> targets = frame.body().targets(call);
+        boolean isUnbound = closure.receiver().isEmpty()
+                && !arguments.isEmpty()
+                && !call.name().equals(BodySyntax.CONSTRUCTOR)
+                && targets.stream().noneMatch(each -> each.method().parameters().size() == arguments.size());
+        return apply(
+                frame,
+                call,
+                isUnbound ? arguments.get(0) : closure.receiver().orElse(Tracked.INPUT),
+                isUnbound ? arguments.subList(1, arguments.size()) : arguments,
+                state);
+    }
+
+    /** A call that is made for its effect may store any of its operands in the others. */
+    private State stored(Frame frame, Expression.Call call, List<Expression> operands, State before) {
+        boolean stores = PlainCalls.stores(call.name());
+        if ((frame.syntax().isUsed(call) && !stores) || run.model.sql().isStatement(frame.body(), call)) {
+            return before;
+        }
+        boolean hasSource = frame.body().targets(call).stream().anyMatch(Member::hasBody);
+        List<Tracked> values = ExpressionInterpreter.valuesOf(frame, operands, before);
+        State state = before;
+        for (Expression operand :
+                hasSource || call.receiver().isEmpty() || frame.body().types().isStatic(call)
+                        ? operands
+                        : List.of(Trees.root(call))) {
+            StaticType type = frame.body().type(operand);
+            Tracked value = frame.variable(operand).map(before::get).orElse(Tracked.UNKNOWN);
+            boolean isData =
+                    type.isContainer() || stores || (hasSource && !run.model.reachesDatabase(frame.body(), call));
+            // A template gives each statement an object of its own, and keeps none of its values.
+            if (isData
+                    && !Transactions.joins(type.name())
+                    && !Containers.isValue(type.name())
+                    && run.model.types().of(type) != ClaimTypes.Count.ONE
+                    && (value.connection().isNone() || !StatementApis.keepsConnection(type.name()))
+                    && (hasSource || stores || Containers.mutates(call.name()))) {
+                state = run.expressions.absorb(frame, operand, values, state);
+            }
+        }
+        return state;
+    }
+
+    private List<State.Result> apply(
+            Frame frame, Expression.Call call, Tracked receiver, List<Tracked> arguments, State entry) {
+        Invocation invocation = new Invocation(
+                frame,
+                call,
+                receiver,
+                arguments,
+                run.hooks.sites.sitesAt(frame.root(call), frame.body(), Optional.of(call)));
+        if (frame.call().root().isEmpty()) {
+            run.hooks.operands.called(invocation, run.keys);
+        }
+        if (receiver.closure().filter(each -> runsCodeOf(each, invocation)).isPresent()) {
+            // The origin of a bare number is not followed into a callback.
+            return run.closure(
+                    frame,
+                    receiver.closure().get(),
+                    arguments.stream().map(each -> each.asEpoch(false)).toList(),
+                    entry);
+        }
+        State state = indirect(invocation, run.detached.escape(frame, List.of(receiver), entry));
+        List<Member> targets = run.model.targets(frame.body(), call);
+        Invocation plain = invocation.in(frame, receiver.closure().isPresent() ? receiver.holding(null) : receiver);
+        if (targets.isEmpty()) {
+            return run.libraries.call(plain, state);
+        }
+        List<State.Result> results = new ArrayList<>();
+        targets.forEach(target -> results.addAll(claimed(plain, target, target(plain, target, state))));
+        if (run.model.spring().wiring().hasUnlistedTarget(frame.body(), call)) {
+            results.addAll(run.libraries.unknown(plain, state));
+        }
+        return results;
+    }
+
+    /** Whether a call on a closure runs its code, rather than a method that it inherits. */
+    private boolean runsCodeOf(Closure closure, Invocation call) {
+        if (closure.code() instanceof Expression.New made
+                && !made.body().orElseThrow().methods().get(0).name().equals(call.name())) {
+            return false;
+        }
+        List<String> types = run.model.module().withSupertypes(call.owner());
+        List<Member> inherited = call.targets().stream()
+                .filter(each -> types.contains(each.className()))
+                .toList();
+        return inherited.isEmpty()
+                ? PlainCalls.runsFunction(call.name())
+                : inherited.stream().allMatch(each -> !each.hasBody());
+    }
+
+    /** Listeners, and the tasks that a library is given, run at a time that is not known. */
+    private State indirect(Invocation invocation, State before) {
+        Frame frame = invocation.frame();
+        State state = before;
+        for (Member callee : run.model.indirectCallees(frame.body(), invocation.call())) {
+            if (run.goal.isReachedFrom(callee) || (state.isInTransaction() && run.model.has(callee, Effect.DATABASE))) {
+                List<Tracked> given =
+                        Collections.nCopies(callee.method().parameters().size(), Tracked.from(invocation.operands()));
+                state = run.detached.interpret(frame, invocation.span(), state, false, (inner, start) -> {
+                    Invocation later = new Invocation(inner, invocation.call(), Tracked.UNKNOWN, given, Set.of());
+                    return body(later, callee, start);
+                });
+            } else if (run.model.has(callee, Effect.DATABASE)) {
+                run.skippedCallees++;
+            }
+        }
+        return state;
+    }
+
+    private List<State.Result> target(Invocation invocation, Member target, State state) {
+        Frame frame = invocation.frame();
+        boolean isStatement = run.model.sql().declared().isDeclaration(target);
+        if (!isStatement
+                && (!run.callees.isFollowed(invocation, target, state) || target.isCompiled() || !target.hasBody())) {
+            return opaque(invocation, target, state);
+        }
+        Passage proxied = run.model.spring().passage(frame.member(), invocation.call(), target);
+        return run.boundaries.enter(
+                frame,
+                target,
+                invocation.span(),
+                proxied,
+                invocation.receiver(),
+                state,
+                (inner, self, start) -> isStatement
+                        ? run.database.declared(invocation.in(inner, self), target, start)
+                        : run.callees.onlySends(invocation, target, start)
+                                ? sent(invocation.in(inner, self), target, start)
+                                : body(invocation.in(inner, self), target, start));
+    }
+
+    private List<State.Result> sent(Invocation invocation, Member target, State entry) {
+        State state = run.model.has(target, Effect.MAY_COMMIT)
+                ? run.ends.mayCommit(entry, Gap.mayCommit("a statement of " + Gap.name(target)))
+                : entry;
+        State failed = state.updateAll(Transaction::restarted);
+        invocation.frame().exits().raise(failed, Thrown.OF_DATABASE);
+        run.model.thrownBy(target).forEach(type -> invocation.frame().exits().raise(failed, Thrown.anyOf(type)));
+        return opaque(invocation, target, state);
+    }
+
+    private List<State.Result> body(Invocation invocation, Member target, State entry) {
+        Frame frame = invocation.frame();
+        Expression.Call call = invocation.call();
+        if (!target.hasBody() || target.isCompiled()) {
+            return opaque(invocation, target, entry);
+        }
+        Gap limit = run.stack.limitFor(target).orElse(null);
+        if (limit != null) {
+            if (run.goal.isReachedFrom(target)
+                    || (run.tracker.stores().isPresent()
+                            && invocation.operands().stream()
+                                    .anyMatch(each -> each.object() instanceof RowValue.Whole))) {
+                run.hooks.sites.giveUp(frame.root(call), limit, invocation);
+            }
+            return opaque(
+                    invocation,
+                    target,
+                    run.model.has(target, Effect.DATABASE) ? run.ends.mayCommit(entry, limit) : entry);
+        }
+        State state = run.database.changeEntity(frame, call, invocation.receiver(), invocation.operands(), entry);
+        Frame.Call callee = new Frame.Call(
+                run.model.graph().body(target),
+                run.stack.place(frame, call.span(), target),
+                call.name().equals(BodySyntax.CONSTRUCTOR)
+                        ? invocation.receiver().holding(null)
+                        : invocation.receiver(),
+                Optional.of(frame.root(call)),
+                ClaimId.union(frame.call().sites(), invocation.sites()),
+                Stream.concat(frame.call().callers().stream(), Stream.of(new Position(frame.member(), call.span())))
+                        .toList());
+        List<State.Result> results = run.method(frame, callee, invocation.arguments(), state);
+        return call.name().equals(BodySyntax.CONSTRUCTOR)
+                ? results.stream()
+                        .map(each -> run.libraries.derived(invocation, each.state()))
+                        .toList()
+                : results;
+    }
+
+    /**
+     * A method that is not followed may throw what it declares, and gives a value that depends on all of its operands.
+     */
+    private List<State.Result> opaque(Invocation invocation, Member target, State entry) {
+        Frame frame = invocation.frame();
+        State state = run.database.changeEntity(
+                frame,
+                invocation.call(),
+                invocation.receiver(),
+                invocation.operands(),
+                run.detached.escape(frame, invocation.arguments(), entry));
+        state = run.handles.handOver(invocation, state);
+        boolean queries = run.model.has(target, Effect.DATABASE);
+        run.skippedCallees += queries ? 1 : 0;
+        if (run.followsRows && run.model.has(target, Effect.LOADS_JOBS)) {
+            state = run.tracker.loaded().add(frame, invocation.span(), Mark.Loaded.How.POSSIBLY, state);
+        }
+        if (target.isCompiled() && queries) {
+            state = run.ends.mayCommit(state, Gap.UNFOLLOWED);
+        }
+        if (!CalleeSelection.isGetter(invocation, target)) {
+            run.failures.ofMethod(frame, target, state);
+        }
+        State.Result result = run.libraries.derived(invocation, state);
+        if (!target.isCompiled()
+                && !target.method().isVoid()
+                && run.model.buffers().areReadBy(target)) {
+            result = result.with(result.value().ofEarlierJob());
+        }
+        boolean findsJobs = queries
+                && result.value().claims().isEmpty()
+                && !target.method().isVoid()
+                && (run.model.has(target, Effect.READS_JOBS) || run.model.sql().mayLeadToJob(invocation.type()));
+        return List.of(
+                queries ? result.with(Handles.loaded(frame, result.value()).asCandidate(findsJobs)) : result);
+    }
+
+    /** The result of a claim method is a new claim. A bare epoch belongs together with the key that was claimed. */
+    private List<State.Result> claimed(Invocation invocation, Member target, List<State.Result> results) {
+        Callee callee = run.model.callee(target);
+        Frame frame = invocation.frame();
+        StaticType type = invocation.type();
+        ClaimTypes.Count count = run.model.types().of(type);
+        if (!run.model.claims(target) || callee.isVoid()) {
+            return results;
+        }
+        boolean many = count == ClaimTypes.Count.MANY || (type.isContainer() && !ClaimTypes.isOptional(type.name()));
+        return results.stream()
+                .map(each -> run.fresh(
+                        frame,
+                        invocation.span(),
+                        many,
+                        each.with(Tracked.INPUT
+                                .asEpoch(count == ClaimTypes.Count.NONE)
+                                .is(each.value().constant()))))
+                .map(each -> {
+                    run.keys.claimed(each.value().claims(), invocation.arguments());
+                    State state = run.ownClaims.returned(
+                            each.value().claims().iterator().next(),
+                            run.tracker.loaded().add(frame, invocation.span(), Mark.Loaded.How.ITSELF, each.state()));
+                    for (Expression key : invocation.call().arguments()) {
+                        for (LocalVariable variable :
+                                frame.syntax().variable(key).stream().toList()) {
+                            Tracked old = state.get(frame.slot(variable));
+                            Tracked value = count == ClaimTypes.Count.NONE
+                                    ? Tracked.INPUT.with(each.value().claims()).named(old.identity())
+                                    : old.without(Tracked.Taint.CANDIDATE);
+                            // Of a list of keys, the claim may have won only some.
+                            StaticType given = frame.body().type(key);
+                            state = state.with(
+                                    frame.slot(variable),
+                                    value.asCandidate(
+                                            given.isContainer() || given.name().endsWith("[]")));
+                        }
+                    }
+                    return run.hooks.claims.claimed(state.giving(each.value()));
+                })
+                .toList();
+    }
+}

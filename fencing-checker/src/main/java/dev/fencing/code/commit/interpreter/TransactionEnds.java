@@ -1,0 +1,46 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.ClaimId;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** X */
+record TransactionEnds(Interpreter run) {
+
+    /** Returns the state after something that may have committed any of the open transactions. */
+    State mayCommit(State state, Gap fault) {
+        state.transactions()
+                .values()
+                .forEach(each -> each.unchecked().forEach(write -> run.hooks.gaps.fail(write.site(), fault)));
+        state.transactions().values().forEach(run.tracker.rows()::commit);
+        return state.updateAll(Transaction::restarted);
+    }
+
+    /** Ends the transaction of a connection with a commit. */
+    State commit(State state, ConnectionId connection, Gap fault) {
+        return commit(state, connection, () -> fault);
+    }
+
+    State commit(State state, ConnectionId connection, Supplier<Gap> fault) {
+        state.on(connection)
+                .filter(each -> !each.rollbackOnly())
+                .ifPresent(each -> each.unchecked()
+                        .forEach(write -> run.hooks.gaps.fail(write.site(), fault(each, write, fault.get()))));
+        state.on(connection).filter(each -> !each.rollbackOnly()).ifPresent(run.tracker.rows()::commit);
+        return state.on(connection).filter(Transaction::rollbackOnly).isPresent()
+                ? state.rolledBack(connection)
+                : state.with(connection, Optional.empty());
+    }
+
+    private static Gap fault(Transaction transaction, Transaction.Pending write, Gap otherwise) {
+        if (write.unchecked().contains(ClaimId.CANDIDATES)
+                && !transaction.held().isEmpty()) {
+            return Gap.NOT_WON;
+        }
+        return !transaction.held().isEmpty() ? Gap.OTHER_JOB : write.needsLock() ? Gap.LOCK_LOST : otherwise;
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Runs a method and its callees on abstract states, for one {@code Goal}. Start at {@code Interpreter}; other packages use {@code Prover}.
+ */
+@NullMarked
+package dev.fencing.code.commit.interpreter;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,177 @@
+package dev.fencing.code.commit.program;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.ClaimCallers;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.table.ClaimTable;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the proof knows about all claims of a program together. */
+public final class ClaimMethods {
+
+    private final TransactionModel model;
+    private final CallGraph graph;
+    private final List<Member> methods;
+    private final Set<Member> claiming;
+    private final Map<Member, Boolean> first = new HashMap<>();
+    private final Map<ClaimTable, Boolean> single = new HashMap<>();
+    private @Nullable List<StatementRole> statements;
+    private @Nullable Set<Member> waiting;
+
+    ClaimMethods(TransactionModel model) {
+        this.model = model;
+        this.graph = model.graph();
+        this.methods = graph.members()
+                .filter(each ->
+                        ClaimCallers.of(graph.module()).has(each.method().name()) && model.claims(each))
+                .toList();
+        this.claiming = model.links().above(methods.stream());
+    }
+
+    /** Whether a method is a claim method, or may lead to one. */
+    public boolean areReachedFrom(Member member) {
+        return claiming.contains(member);
+    }
+
+    /**
+     * Whether a method is given no claim, and only hands a task to another thread, where that makes its own. The paths
+     * of its writes begin there, so the proofs of its callers need not enter it.
+     */
+    public boolean startsOwnJob(Member member) {
+        return claiming.contains(member)
+                && model.callees(member).anyMatch(model::claims)
+                && !isGivenClaim(member)
+                && model.links().from(member).stream()
+                        .filter(link -> model.has(link.callee(), Effect.DATABASE))
+                        .allMatch(link -> link.places().equals(Set.of(Placement.ELSEWHERE))
+                                && (model.claims(link.callee())
+                                        || JobCode.of(graph.module()).holdsClaimAt(member, link.call())))
+                && !model.effects().hasItself(member, Effect.DATABASE);
+    }
+
+    /** Returns the methods that wait for a claim method, and so can get its result or have a transaction around it. */
+    public Set<Member> withWaitingCallers() {
+        if (waiting == null) {
+            waiting = model.waitingFor(methods);
+        }
+        return waiting;
+    }
+
+    /** Whether the claim to which a method leads is the only one that the method and its callers have. */
+    public boolean isFirstClaim(Member member) {
+        return first.computeIfAbsent(
+                member, key -> model.links().above(Stream.of(member)).stream().allMatch(this::hasOneClaim));
+    }
+
+    /** The same for the method alone. The ticket that a claim method is given is that of its own claim. */
+    public boolean hasOneClaim(Member member) {
+        return !isGivenClaim(member)
+                && model.links().from(member).stream()
+                                .filter(link -> claiming.contains(link.callee()))
+                                .map(link -> link.call().span())
+                                .distinct()
+                                .count()
+                        < 2
+                && !hasClaimInField(member);
+    }
+
+    public boolean isGivenClaim(Member member) {
+        Callee callee = model.callee(member);
+        TypedBody body = graph.body(member);
+        return (!callee.epochs().isEmpty() && !model.claims(member))
+                || model.types().holdsClaims(StaticType.of(member.className()))
+                || member.method().parameters().stream()
+                        .anyMatch(each -> model.types().holdsClaims(body.typeOf(each)));
+    }
+
+    private boolean hasClaimInField(Member member) {
+        TypedBody body = graph.body(member);
+        return body.syntax().expressions().stream()
+                .anyMatch(each ->
+                        body.types().ownField(each).isPresent() && model.types().holdsClaims(body.type(each)));
+    }
+
+    /** Whether the claims of a table are in view, and none of them stores one ticket in several rows. */
+    public boolean giveEachRowItsTicket(ClaimTable table) {
+        return single.computeIfAbsent(table, key -> {
+            List<StatementRole> roles = statements();
+            List<StatementRole.RowWrite> writes = writesOf(table);
+            return !writes.isEmpty()
+                    && claiming.stream().noneMatch(this::mayReuseTicket)
+                    && !roles.contains(StatementRole.UNKNOWN)
+                    && writes.stream().noneMatch(StatementRole.RowWrite::sharesEpoch);
+        });
+    }
+
+    /**
+     * Whether a check may select its row by these constants, because a claim has them too. A claim that takes a
+     * parameter is assumed to be given the name of its lock.
+     */
+    public boolean mayAlwaysClaim(ClaimTable table, Set<String> constants) {
+        if (constants.isEmpty()) {
+            return true;
+        }
+        List<StatementRole.RowWrite> writes = writesOf(table);
+        boolean isName = constants.stream().noneMatch(each -> each.matches("'\\d+"));
+        return writes.isEmpty()
+                || writes.stream()
+                        .anyMatch(each -> each.keyValues().containsAll(constants)
+                                || (isName && (each.inserts() || !each.key().isEmpty())));
+    }
+
+    private List<StatementRole.RowWrite> writesOf(ClaimTable table) {
+        return statements().stream()
+                .flatMap(each -> each.rowWrite().stream())
+                .filter(each ->
+                        model.sql().tableOf(each.table()).equals(model.sql().tableOf(table)))
+                .toList();
+    }
+
+    /** Returns the statements of the claim methods and their callees. */
+    private List<StatementRole> statements() {
+        if (statements == null) {
+            statements =
+                    Worklist.closure(
+                                    methods,
+                                    next -> model.callees(next).filter(each -> model.has(each, Effect.DATABASE)))
+                            .stream()
+                            .flatMap(each -> model.statementsIn(each).stream())
+                            .toList();
+        }
+        return statements;
+    }
+
+    private boolean mayReuseTicket(Member member) {
+        BodySyntax syntax = graph.body(member).syntax();
+        Map<Span, Set<Span>> callsByVariable = new HashMap<>();
+        model.links().from(member).stream()
+                .filter(link -> claiming.contains(link.callee()))
+                .forEach(link -> link.call().arguments().stream()
+                        .flatMap(syntax::ingredients)
+                        .flatMap(each -> syntax.variable(each).stream())
+                        .forEach(variable -> callsByVariable
+                                .computeIfAbsent(variable.span(), key -> new HashSet<>())
+                                .add(link.call().span())));
+        return callsByVariable.values().stream().anyMatch(calls -> calls.size() > 1)
+                || model.statementsIn(member).stream()
+                                .flatMap(each -> each.rowWrite().stream())
+                                .filter(StatementRole.RowWrite::grants)
+                                .count()
+                        > 1;
+    }
+}

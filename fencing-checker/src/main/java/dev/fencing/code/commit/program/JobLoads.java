@@ -1,0 +1,158 @@
+package dev.fencing.code.commit.program;
+
+import dev.fencing.code.commit.Position;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.types.Repositories;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the code that may put a job into a persistence context, and the callers that share their context with a method.
+ */
+public final class JobLoads {
+    private final TransactionModel model;
+    private final Map<String, Boolean> leading = new HashMap<>();
+    private final Map<Member, Boolean> inRequest = new HashMap<>();
+    private final Map<List<Object>, Optional<Position>> earlier = new HashMap<>();
+
+    JobLoads(TransactionModel model) {
+        this.model = model;
+    }
+
+    public boolean isOfJpa(TypedBody body, Expression.Call call) {
+        String owner = body.owner(call);
+        return model.sql().declared().isRepository(owner) || ManagedEntities.isOfJpa(owner);
+    }
+
+    /** Whether a call of a library may load a job, or an entity through which one can be loaded. */
+    public boolean mayLoad(TypedBody body, Expression.Call call) {
+        if (!body.targetsWithBody(call).isEmpty()
+                || !isOfJpa(body, call)
+                || ManagedEntities.loadsNothing(call.name())) {
+            return false;
+        }
+        StaticType result = body.type(call).content();
+        if (Containers.isValue(result.name()) || result.name().equals("void")) {
+            return false;
+        } else if (model.isEntity(result.name())) {
+            return leadsToJob(result.name());
+        }
+        // A projection can wrap the entity of its repository.
+        return new Repositories(model.module())
+                .entity(StaticType.of(body.owner(call)))
+                .map(each -> leadsToJob(each.name()) || leadsToJob(result.name()))
+                .orElseGet(() -> model.sql().isStatement(body, call));
+    }
+
+    private boolean leadsToJob(String type) {
+        ProgramIndex module = model.module();
+        return leading.computeIfAbsent(
+                type,
+                key -> Worklist.closure(
+                                List.of(type),
+                                next -> model.graph()
+                                        .withSubtypes(next)
+                                        .flatMap(model.graph()::applicationTypes)
+                                        .flatMap(ProgramIndex.Known::fields)
+                                        .map(field ->
+                                                Attribute.of(module, field).target())
+                                        .filter(model.graph()::isApplication))
+                        .stream()
+                        .anyMatch(each -> model.sql().jobTableOf(each).isPresent()));
+    }
+
+    /** Returns the first call in a method that gives it a job's entity. */
+    public Optional<Position> firstIn(Member member) {
+        TypedBody body = model.graph().body(member);
+        return body.syntax().calls().stream()
+                .filter(call -> loads(body, call)
+                        && !model.sql().savesJob(body, call)
+                        && model.sql()
+                                .jobTableOf(body.type(call).content().name())
+                                .isPresent()
+                        && model.calleesAt(member, call).noneMatch(model.claimMethods()::areReachedFrom))
+                .min(Comparator.comparingInt(call -> call.span().end()))
+                .map(call -> new Position(member, call.span()));
+    }
+
+    /** By default, Boot keeps one persistence context for a whole web request, on its thread. */
+    public boolean mayBeInRequest(Member member) {
+        return inRequest.computeIfAbsent(
+                member,
+                key -> onThread(member).stream()
+                        .anyMatch(each -> each.hasBody()
+                                && EntryPoints.of(model.graph()).of(each).equals(Optional.of(Start.REQUEST))));
+    }
+
+    /**
+     * Returns a call by which a caller may have filled the context in which a method starts.
+     *
+     * @param joins whether the method takes part in its caller's transaction
+     * @param onlyClaims whether only a claim counts
+     */
+    public Optional<Position> before(Member member, boolean joins, boolean onlyClaims) {
+        return earlier.computeIfAbsent(
+                List.of(member, joins, onlyClaims),
+                key -> onThread(member).stream()
+                        .flatMap(this::callsOnThread)
+                        .filter(link -> mayBeInRequest(link.caller())
+                                || (joins
+                                        && (model.mayBegin(link.caller()) || model.mayBeInTransaction(link.caller()))))
+                        .flatMap(link -> {
+                            TypedBody body = model.graph().body(link.caller());
+                            return body.syntax().calls().stream()
+                                    .filter(call -> mayPrecede(body.syntax(), call, link.call()))
+                                    .filter(call -> onlyClaims
+                                            ? model.calleesAt(link.caller(), call)
+                                                    .anyMatch(model.claimMethods()::areReachedFrom)
+                                            : loads(body, call))
+                                    .map(call -> new Position(link.caller(), call.span()));
+                        })
+                        .findFirst());
+    }
+
+    private boolean loads(TypedBody body, Expression.Call call) {
+        return mayLoad(body, call)
+                || model.calleesAt(body.member(), call).anyMatch(each -> model.has(each, Effect.LOADS_JOBS));
+    }
+
+    private static boolean mayPrecede(BodySyntax syntax, Expression.Call one, Expression.Call other) {
+        return one.span().end() < other.span().end()
+                || syntax.isReference(other)
+                || syntax.enclosingClosure(other).isPresent()
+                || syntax.nodes(Statement.Loop.class)
+                        .anyMatch(loop ->
+                                loop.span().contains(one.span()) && loop.span().contains(other.span()));
+    }
+
+    public Set<Member> onThread(Member member) {
+        return Worklist.closure(List.of(member), next -> callsOnThread(next).map(Links.Link::caller));
+    }
+
+    Stream<Links.Link> callsOnThread(Member callee) {
+        return model.spring().advice(callee).isAsynchronous() && model.spring().passage(callee) == Passage.ALWAYS
+                ? Stream.empty()
+                : model.links().to(callee).stream()
+                        .filter(link -> !link.places().equals(Set.of(Placement.ELSEWHERE)));
+    }
+}

@@ -1,0 +1,225 @@
+package dev.fencing.code.commit.program;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.javac.FencedResultIgnored;
+import dev.fencing.javac.UnfencedAcknowledgement;
+import dev.fencing.javac.UnfencedClaim;
+import dev.fencing.javac.UnfencedInsert;
+import dev.fencing.javac.UnfencedWrite;
+import dev.fencing.javac.UnknownEntryPoint;
+import dev.fencing.javac.UnlockedRead;
+import dev.fencing.javac.UnverifiableEpoch;
+import dev.fencing.javac.UnverifiableWrite;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Indirection;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides, for all rules of claim tables, what javac leaves to the plugin in a build with several modules. A finding
+ * stands if it needs no other code, or if one way to it is wholly in view.
+ */
+public final class OtherModules {
+
+    private final TransactionModel model;
+    private final Declarations tables;
+    private final Fixpoint<Member, Boolean> leavesView = new Fixpoint<>(this::leavesView);
+
+    public OtherModules(TransactionModel model, Declarations tables) {
+        this.model = model;
+        this.tables = tables;
+    }
+
+    /** Whether a body, a mapper file or a caller that javac cannot read may show the code to be correct. */
+    public boolean mayRefute(Finding finding, SourceFile file) {
+        if (!usesOwnClaims()) {
+            return false;
+        } else if (finding.fixKind() == FixKind.RUN_PLUGIN
+                || finding.indirection()
+                        .filter(each -> each.role() == Indirection.Role.UNSEEN_USE)
+                        .isPresent()) {
+            return true;
+        }
+        Span at = new Span(finding.start(), finding.start());
+        return model.graph().positions(file).around(at).anyMatch(member -> mayRefute(finding, member));
+    }
+
+    /** Returns the calls of workers into such code, which may write without javac seeing it. */
+    public Stream<Span> unseenWrites(SourceFile file) {
+        return model.graph().members(file).stream()
+                .filter(any -> !tables.claims().isEmpty())
+                .map(model.graph()::body)
+                .flatMap(body -> body.syntax().calls().stream()
+                        .filter(call ->
+                                model.targets(body, call).stream().anyMatch(each -> mayWriteFor(body.member(), each))))
+                .map(Expression::span);
+    }
+
+    private boolean mayWriteFor(Member caller, Member callee) {
+        if (!isUnseen(callee)) {
+            return false;
+        }
+        return takesClaim(callee)
+                || model.claims(callee)
+                || (isUnseenService(callee)
+                        ? takesClaim(caller)
+                        : callee.method().isVoid() && isOfUnseenJob(callee));
+    }
+
+    /** An adapter may know only its own table. Without the runtime, a claim check is all that can fence it. */
+    private boolean usesOwnClaims() {
+        return !tables.claims().isEmpty()
+                || (tables.fenced().stream().anyMatch(table -> !table.hasEpochColumn())
+                        && !model.module().outside().exists(FencingRuntime.TRANSACTION));
+    }
+
+    private boolean mayRefute(Finding finding, Member member) {
+        Optional<TableName> table = finding.table().map(Names::table);
+        return switch (finding.rule()) {
+            case UnfencedWrite, UnverifiableWrite, UnknownEntryPoint ->
+                table.flatMap(tables::fenced)
+                                .filter(each -> !each.hasEpochColumn())
+                                .isPresent()
+                        && isOpen(member);
+            // Only an entity, or a row that is selected by its key, can be the one that a check holds.
+            case UnfencedAcknowledgement ->
+                finding.order().isEmpty() && (!isOfSql(finding, member) || writesByKey(member)) && isOpen(member);
+            case UnfencedClaim ->
+                !isOfSql(finding, member)
+                        ? model.callees(member).anyMatch(each -> isUnseenService(each) || isOfUnseenJob(each))
+                        : mayFollowLock(finding, member) && isOpen(member);
+            case UnfencedInsert, UnverifiableEpoch, UnlockedRead ->
+                !tables.claims().isEmpty() && isOpen(member);
+            // The result of the last acknowledgement needs a test only if something follows it in a caller.
+            case FencedResultIgnored ->
+                table.flatMap(tables::fenced).isEmpty() && mayEndJob(finding, member) && isOpen(member);
+            default -> false;
+        };
+    }
+
+    private boolean mayEndJob(Finding finding, Member member) {
+        TypedBody body = model.graph().body(member);
+        return !tables.claims().isEmpty()
+                && (model.has(member, Effect.CHECKS) || !leavesView.get(member).isEmpty())
+                && body.syntax().calls().stream()
+                        .noneMatch(call -> call.span().start() >= finding.end() && model.reachesDatabase(body, call));
+    }
+
+    private boolean isOfSql(Finding finding, Member member) {
+        return finding.statement().isPresent()
+                && (member.field().isPresent()
+                        || model.statementsIn(member).stream()
+                                .anyMatch(role -> role.rowWrite().isPresent()));
+    }
+
+    /** A method of the job's entity may test or change the locked row. */
+    private boolean isOfUnseenJob(Member member) {
+        return isUnseen(member) && model.sql().jobTableOf(member.className()).isPresent();
+    }
+
+    private boolean writesByKey(Member member) {
+        return model.statementsIn(member).stream()
+                .flatMap(role -> role.rowWrite().stream())
+                .anyMatch(write -> !write.key().isEmpty());
+    }
+
+    /** A caller's lock can show that the row is free, but no caller mends a claim that leaves the epoch alone. */
+    private boolean mayFollowLock(Finding finding, Member member) {
+        String sql = letters(finding.statement().orElseThrow().text());
+        return finding.order().isEmpty()
+                && !member.method().parameters().isEmpty()
+                && model.links().above(Stream.of(member)).stream().anyMatch(model::claims)
+                && tables.claims().stream().anyMatch(table -> sql.contains(letters(table.epochColumn())));
+    }
+
+    /** JPQL spells a column without its underscores. */
+    private static String letters(String text) {
+        return text.replace("_", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether each way to a member may begin in another module, or may get its check or its transaction from one. */
+    private boolean isOpen(Member member) {
+        EntryPoints entries = EntryPoints.of(model.graph());
+        List<Member> starts = model.links().above(Stream.of(member)).stream()
+                .filter(each ->
+                        model.links().to(each).isEmpty() || (each.hasBody() && entries.isCalledByFramework(each)))
+                .toList();
+        return !starts.isEmpty()
+                && starts.stream()
+                        .allMatch(each -> each.isCompiled()
+                                || (!tables.claims().isEmpty()
+                                        && !leavesView.get(each).isEmpty())
+                                || (!each.method().isPrivate() && (!each.hasBody() || entries.isUncalled(each))));
+    }
+
+    /** Is not empty if a method, or one that it calls, relies on code that is out of view. */
+    private Set<Boolean> leavesView(Member member) {
+        boolean relies = !member.isCompiled()
+                && model.callees(member)
+                        .anyMatch(callee -> isUnseen(callee)
+                                ? takesClaim(callee)
+                                        || takesCallback(callee)
+                                        || isOfUnseenJob(callee)
+                                        || locksForCaller(member, callee)
+                                : !leavesView.get(callee).isEmpty());
+        return relies ? Set.of(true) : Set.of();
+    }
+
+    /** A claim, a locked row and a check with a bare epoch last only in a transaction of the caller. */
+    private boolean locksForCaller(Member caller, Member callee) {
+        return isUnseenService(callee)
+                && (model.mayBegin(caller) || model.mayBeInTransaction(caller) || model.mayBegin(callee));
+    }
+
+    /** The accessors of a record or an entity send no statement. */
+    private boolean isUnseenService(Member member) {
+        return isUnseen(member)
+                && !member.in().isRecord()
+                && !model.isEntity(member.className())
+                && !model.types().holdsClaims(StaticType.of(member.className()));
+    }
+
+    private boolean isUnseen(Member member) {
+        return !member.isConstructor()
+                && model.graph().isApplication(member.className())
+                && (member.isCompiled()
+                        || (!member.hasBody()
+                                && model.sql().declared().of(member).isEmpty()
+                                && !model.sql().declared().isRepository(member.className())))
+                && (member.hasBody()
+                        || model.graph()
+                                .subtypes(member.className())
+                                .noneMatch(type -> model.module().type(type).isPresent()));
+    }
+
+    private boolean takesClaim(Member member) {
+        Callee callee = model.callee(member);
+        return !callee.epochs().isEmpty()
+                || callee.parameterTypes().stream().map(StaticType::of).anyMatch(model.types()::holdsClaims)
+                || member.method().parameters().stream()
+                        .anyMatch(each -> model.types()
+                                .holdsClaims(model.graph().body(member).typeOf(each)));
+    }
+
+    private boolean takesCallback(Member member) {
+        return model.links().to(member).stream()
+                .anyMatch(link -> link.call().arguments().stream().anyMatch(Trees::isFunction));
+    }
+}

@@ -1,0 +1,162 @@
+package dev.fencing.code.commit.rows;
+
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks that a claim method returns only the locked rows that it has claimed, with the epochs that it has stored. */
+public record ClaimedRows(RowTracker run, EntityListener listener) {
+    /** The value is computed from a row. */
+    private record FromRow(int row) implements Tracked.Label {}
+
+    /** The value has an object in it that was made with this epoch; see {@link Mark.Claimed}. */
+    private record WithEpoch(Object epoch) implements Tracked.Label {}
+
+    private record Faulty(Gap gap) implements Tracked.Label {}
+
+    static Tracked of(int row, Tracked value) {
+        return value.without(Tracked.Taint.CANDIDATE).tainted(Set.of(new FromRow(row)));
+    }
+
+    /** Judges the values of a row before its place locks the next one. */
+    static State renewed(int row, State state) {
+        return state.replacing(value -> value.has(new FromRow(row)), value -> {
+                    Tracked rest = value.without(new FromRow(row));
+                    return claimed(row, state)
+                            .map(each -> rest.without(new WithEpoch(each.epoch())))
+                            .orElseGet(() -> rest.tainted(Set.of(new Faulty(RowGaps.NOT_CLAIMED))));
+                })
+                .unmarked(mark -> mark instanceof Mark.Claimed claimed && claimed.row() == row);
+    }
+
+    /** Returns the epoch with which a row is claimed. It is not if it has been given a status that ends the job. */
+    public static Optional<Object> newEpoch(RowMapping mapping, LockedRow row) {
+        boolean ends = row.all(LockedRow.Stored.class)
+                .anyMatch(each -> mapping.isStatus(each.attribute())
+                        && !each.sql().equals(LockedRow.ANY_VALUE)
+                        && !mapping.isHeld(each.sql()));
+        return row.all(LockedRow.Stored.class)
+                .filter(each -> !ends
+                        && mapping.isEpoch(each.attribute())
+                        && !each.value().constant().isKnown())
+                .findFirst()
+                .map(each -> epochIn(each.value()));
+    }
+
+    State changed(int row, State before) {
+        State state = before.unmarked(mark -> mark instanceof Mark.Claimed claimed && claimed.row() == row);
+        return state.row(row)
+                .filter(each -> each.has(LockedRow.Flag.IN_CLAIM_METHOD))
+                .flatMap(each -> newEpoch(run.rows.source(row).mapping(), each))
+                .map(each -> state.marked(new Mark.Claimed(row, each)))
+                .orElse(state);
+    }
+
+    /** Notes with which epoch a constructor makes a claim's object. */
+    public Tracked constructed(Invocation call, String type, Tracked object) {
+        if (!run.rows.areInUse()
+                || call.arguments().stream().anyMatch(each -> each.object() instanceof RowValue.Others)) {
+            return object;
+        }
+        List<String> epochs = new EpochObjects(run.model.module()).epochFields(type);
+        if (epochs.isEmpty()) {
+            return object;
+        }
+        Tracked.Label label = run.model.keyFields().filledBy(call.body(), call.call(), type).entrySet().stream()
+                .filter(each -> epochs.contains(each.getValue().field().name())
+                        && each.getKey() < call.arguments().size())
+                .findFirst()
+                .<Tracked.Label>map(
+                        each -> new WithEpoch(epochIn(call.arguments().get(each.getKey()))))
+                .orElse(new Faulty(RowGaps.OTHER_EPOCH));
+        return object.without(Tracked.Taint.CANDIDATE).tainted(Set.of(label));
+    }
+
+    /** Checks the results of a method, if it is a claim method that has claimed a locked row. */
+    public List<State.Result> returned(Member method, List<State.Result> results) {
+        if (results.stream().flatMap(each -> each.state().marks().stream()).noneMatch(Mark.Claimed.class::isInstance)
+                || !run.model.claims(method)) {
+            return results;
+        }
+        StaticType type = new TypeScope(run.model.module(), method)
+                .result(method.method())
+                .content();
+        boolean isTraced = !run.model.types().holdsClaims(type)
+                || results.stream()
+                        .flatMap(each -> each.value().taints().stream())
+                        .anyMatch(each -> each instanceof FromRow || each instanceof WithEpoch);
+        results.stream()
+                .flatMap(each -> fault(method, type, each).stream())
+                .findFirst()
+                .or(() -> Optional.of(RowGaps.OTHER_EPOCH).filter(any -> !isTraced))
+                .ifPresent(listener::failClaim);
+        return results.stream()
+                .map(each ->
+                        each.state().unmarked(Mark.Claimed.class::isInstance).giving(each.value()))
+                .toList();
+    }
+
+    private Optional<Gap> fault(Member method, StaticType type, State.Result result) {
+        Tracked value = result.value();
+        State state = result.state();
+        if (method.method().isVoid()
+                || value.object() instanceof RowValue.Others
+                || Set.of(Constant.NULL, Constant.NO_ROWS, Constant.FALSE).contains(value.constant())
+                || (value.constant().isNumber() && value.constant().number() <= 0)) {
+            return Optional.empty();
+        }
+        Set<Object> stored = state.marks().stream()
+                .flatMap(each -> each instanceof Mark.Claimed claimed ? Stream.of(claimed.epoch()) : Stream.empty())
+                .collect(Collectors.toSet());
+        List<Object> epochs = value.taints().stream()
+                .flatMap(each -> each instanceof WithEpoch with ? Stream.of(with.epoch()) : Stream.empty())
+                .toList();
+        List<Integer> rows = value.taints().stream()
+                .flatMap(each -> each instanceof FromRow from ? Stream.of(from.row()) : Stream.empty())
+                .toList();
+        if (!run.model.types().holdsClaims(type)) {
+            return stored.isEmpty()
+                    ? Optional.of(RowGaps.NOT_CLAIMED)
+                    : Optional.of(RowGaps.OTHER_EPOCH)
+                            .filter(any -> !value.constant().isBoolean() && !stored.contains(epochIn(value)));
+        } else if (value.has(Tracked.Taint.CANDIDATE)
+                || value.has(new Faulty(RowGaps.NOT_CLAIMED))
+                || rows.stream().anyMatch(row -> claimed(row, state).isEmpty())) {
+            return Optional.of(RowGaps.NOT_CLAIMED);
+        }
+        boolean hasEpoch = !epochs.isEmpty()
+                || (rows.isEmpty()
+                        ? value.claims().isEmpty() || value.claims().stream().allMatch(ClaimId::many)
+                        : run.model.sql().mayLeadToJob(type));
+        return Optional.of(RowGaps.OTHER_EPOCH)
+                .filter(any -> !hasEpoch || !stored.containsAll(epochs) || value.has(new Faulty(RowGaps.OTHER_EPOCH)));
+    }
+
+    private static Optional<Mark.Claimed> claimed(int row, State state) {
+        return state.marks().stream()
+                .flatMap(each -> each instanceof Mark.Claimed claimed && claimed.row() == row
+                        ? Stream.of(claimed)
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    private static Object epochIn(Tracked value) {
+        return value.object() instanceof RowValue.Column column && column.isAsRead() ? column : value.identity();
+    }
+}

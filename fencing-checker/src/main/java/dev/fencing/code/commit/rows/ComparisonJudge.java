@@ -1,0 +1,25 @@
+package dev.fencing.code.commit.rows;
+
+import dev.fencing.code.commit.claimcheck.CallStack;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.state.Tracked;
+/**
+ * Decides whether a run may rely on a claim check in Java. It may only if the rules for claim tables see that check
+ * too.
+ */
+public interface ComparisonJudge {
+
+    /** A locking query, and the test of the epoch that it has read. */
+    record Comparison(Position lock, Position test) {}
+
+    /** Whether the rules judge the origin of the epoch with which the row is compared. */
+    boolean judgesEpoch(CallStack stack, ClaimKeys keys, Comparison comparison, Tracked epoch);
+
+    /** Whether the table's protocol has a claim check that passes whenever the tests of a row do. */
+    boolean judgesCondition(CallStack stack, RowSource source, LockedRow row);
+
+    /** Notes that the first method runs from its start, which it does again if it has learnt something too late. */
+    default void restart() {}
+}

@@ -1,0 +1,149 @@
+package dev.fencing.code.commit.rows;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.table.RowLock;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** X */
+public record EntityStores(RowTracker run, EntityListener listener) {
+
+    public ClaimedRows claimedRows() {
+        return new ClaimedRows(run, listener);
+    }
+
+    /** Notes an expression that changes a job. A callee may change any job that it is given. */
+    public State reached(Frame frame, Expression change, Set<Site> sites, List<Tracked> operands, State before) {
+        List<Tracked> jobs = operands.subList(0, 1);
+        if (change instanceof Expression.Call call) {
+            TypedBody body = frame.body();
+            List<Expression> written = Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
+                    .toList();
+            // A job that is only read there, such as the claim's copy, need not be locked. Each store is checked again.
+            boolean isFollowed =
+                    !body.targetsWithBody(call).isEmpty() && sites.stream().allMatch(listener::onlyAssigns);
+            jobs = IntStream.range(0, operands.size())
+                    .filter(i -> RowValue.isEntity(operands.get(i))
+                            || (!isFollowed
+                                    && i < written.size()
+                                    && run.model.sql().mayLeadToJob(body.type(written.get(i)))
+                                    && !(i == 0 && call.receiver().isEmpty())))
+                    .mapToObj(operands::get)
+                    .toList();
+        }
+        State state = before;
+        for (Tracked job : jobs.isEmpty() ? List.of(Tracked.UNKNOWN) : jobs) {
+            state = changed(frame, sites, job, Tracked.from(operands), state);
+        }
+        return state;
+    }
+
+    /** Returns the sites that an assignment belongs to: its own, and the calls that have led to it. */
+    Set<Site> sitesOf(Frame frame, Expression change) {
+        return ClaimId.union(frame.call().sites(), listener.sitesOf(frame, change));
+    }
+
+    /** Notes an assignment to an attribute of a locked row. */
+    State inRow(Frame frame, Set<Site> sites, int row, String attribute, Tracked target, Tracked value, State before) {
+        listener.stored(sites, attribute);
+        return changed(frame, sites, target, value, before)
+                .withRow(row, each -> sites.isEmpty() ? each.with(LockedRow.Flag.STORED_ELSEWHERE) : each);
+    }
+
+    /**
+     * Notes an assignment to any other object. If that is a job which has a row already, it is not known to be locked.
+     */
+    void outsideRow(Frame frame, Expression change, Set<Site> sites, KnownField field, Tracked target) {
+        boolean isOfJob = !sites.isEmpty()
+                && run.model.sql().jobTableOf(field.in().type().qualifiedName()).isPresent();
+        if (isOfJob && !isNew(frame, change, target) && !(target.object() instanceof RowValue.Others)) {
+            fail(sites, RowGaps.UNKNOWN_ENTITY);
+        }
+    }
+
+    /** Adds an attribute that the table's declaration does not name to the statement of a row. */
+    State withOther(int row, String attribute, Tracked value, State state) {
+        RowMapping mapping = run.rows.source(row).mapping();
+        if (!mapping.mapped(attribute).map(Attribute::isPersistent).orElse(true)) {
+            return state;
+        }
+        return state.withRow(
+                row,
+                each -> each.withOther(
+                        attribute, mapping.literal(attribute, value.constant()).orElse(LockedRow.ANY_VALUE)));
+    }
+
+    /** Notes a call that saves or deletes an entity. */
+    State saved(Invocation call, Tracked job, State state) {
+        return call.sites().isEmpty() ? state : changed(call.frame(), call.sites(), job, job, state);
+    }
+
+    void fail(Set<Site> sites, Gap gap) {
+        sites.forEach(each -> listener.fail(each, gap));
+    }
+
+    private static boolean isNew(Frame frame, Expression change, Tracked target) {
+        boolean isBeingBuilt = frame.member().isConstructor()
+                && Trees.changedBy(change)
+                        .flatMap(frame.body().types()::ownField)
+                        .isPresent();
+        // The result of every "new" keeps its class, in case it is thrown.
+        boolean isJustCreated = target.thrown().isPresent();
+        return isBeingBuilt || isJustCreated || target.object() instanceof RowValue.OfNewObject;
+    }
+
+    private State changed(Frame frame, Set<Site> sites, Tracked job, Tracked values, State before) {
+        if (job.object() instanceof RowValue.Others || job.constant().equals(Constant.NULL)) {
+            return before;
+        }
+        if (!(job.object() instanceof RowValue.OfRow own)
+                || !run.rows.source(own.row()).isManaged()) {
+            fail(sites, run.queries.doubt());
+            return before;
+        }
+        LockedRow known = before.row(own.row()).orElse(null);
+        if (known == null) {
+            boolean hasFailed = before.on(frame.scope().context())
+                    .filter(Transaction::failed)
+                    .isPresent();
+            fail(sites, hasFailed ? Gap.LOCK_LOST : frame.scope().doubt().orElse(RowGaps.UNKNOWN_ENTITY));
+            return before;
+        }
+        known.all(LockedRow.ReadOnly.class).forEach(each -> fail(sites, each.why()));
+        known.all(LockedRow.Detached.class).forEach(each -> fail(sites, each.why()));
+
+        ConnectionId connection = before.connectionOf(own.row());
+        boolean claims = run.stack.isInClaimMethod();
+        State state = before.withRow(
+                        own.row(), each -> (claims ? each.with(LockedRow.Flag.IN_CLAIM_METHOD) : each).changedAt(sites))
+                .marked(new Mark.Unflushed(connection));
+        for (Site site : sites) {
+            listener.met(site);
+            // Like any other write of a holder, it must take its values from checked claims only.
+            state = state.update(
+                    connection,
+                    each -> each.writeUnderLock(site, known.lock() == RowLock.NONE ? Set.of() : values.claims()));
+        }
+        return state;
+    }
+}

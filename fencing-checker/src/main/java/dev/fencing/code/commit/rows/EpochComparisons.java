@@ -1,0 +1,101 @@
+package dev.fencing.code.commit.rows;
+
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.table.RowLock;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Makes a claim check of a lock by key and a comparison of the epoch in Java. The tests of the status beside it belong
+ * to that check.
+ */
+public final class EpochComparisons {
+    private final RowTracker run;
+    private final Map<Integer, Set<String>> statuses = new HashMap<>();
+
+    EpochComparisons(RowTracker run) {
+        this.run = run;
+    }
+
+    void testsStatus(int row, List<String> literals) {
+        statuses.computeIfAbsent(row, key -> new HashSet<>()).addAll(literals);
+    }
+
+    /** The method must be run again if this grows, because an earlier comparison did not wait for the new test. */
+    public int knownTests() {
+        return statuses.values().stream().mapToInt(Set::size).sum();
+    }
+
+    /** Returns the results of comparing a row's epoch with another value, or nothing if that is no claim check. */
+    Optional<List<State.Result>> compare(
+            Frame frame, Expression test, int row, Tracked epoch, boolean isByValue, boolean mayBeNull, State state) {
+        RowSource source = run.rows.source(row);
+        Position at = new Position(frame.member(), test.span());
+        Set<ClaimId> claims = source.keys() > 0
+                        && run.hooks
+                                .judge()
+                                .judgesEpoch(
+                                        run.stack,
+                                        run.checks.keys(),
+                                        new ComparisonJudge.Comparison(source.at(), at),
+                                        epoch)
+                ? run.checks.ofRow(source.table(), run.rows.key(row, state), epoch)
+                : Set.of();
+        Optional<Gap> flaw = state.row(row)
+                .map(LockedRow::stale)
+                .orElse(Optional.of(Gap.LOCK_LOST))
+                .or(() -> Optional.of(RowGaps.otherEquality(at)).filter(any -> !isByValue))
+                .or(() -> Optional.of(RowGaps.unknownEpoch(at)).filter(any -> claims.isEmpty()));
+        if (flaw.isPresent()) {
+            run.hooks.flaws().flaw(flaw.get());
+            return Optional.empty();
+        }
+        State equal = state.withRow(
+                row, each -> each.with(new LockedRow.Compared(at, mayBeNull)).with(new LockedRow.Awaits(claims)));
+        run.hooks.comparisons().compared(frame, test, source.table(), epoch, state);
+        return Optional.of(List.of(
+                hold(row, equal).giving(true),
+                run.hooks
+                        .misses()
+                        .missed(state.connectionOf(row), claims, state.giving(false))
+                        .giving(false)));
+    }
+
+    /** Returns the state in which the compared claims are checked, if all tests of the row have passed. */
+    State hold(int row, State state) {
+        RowSource source = run.rows.source(row);
+        LockedRow known = state.row(row).orElseThrow();
+        Set<ClaimId> claims = known.all(LockedRow.Awaits.class)
+                .flatMap(each -> each.claims().stream())
+                .collect(Collectors.toSet());
+        List<String> excluded =
+                known.all(LockedRow.Status.class).map(LockedRow.Status::literal).toList();
+        boolean hasPassed = known.status()
+                .map(source.mapping()::isHeld)
+                .orElseGet(() -> excluded.containsAll(statuses.getOrDefault(row, Set.of()))
+                        && excluded.stream().noneMatch(source.mapping()::isHeld));
+        if (claims.isEmpty()
+                || !hasPassed
+                || !source.hasOwnEpoch(known)
+                || !run.hooks.judge().judgesCondition(run.stack, source, known)) {
+            return state;
+        }
+        State held = state.withRow(
+                row,
+                each -> each.without(LockedRow.Awaits.class::isInstance).with(new LockedRow.Held(RowLock.OF_HELD_JOB)));
+        return run.checks.hold(state.connectionOf(row), claims, held);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.fencing.code.commit.rows;
+
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.orm.PersistenceContexts;
+import dev.fencing.code.tree.Span;
+import dev.fencing.table.TableName;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Follows which jobs the persistence contexts of one run may have. A query returns such a job as it was when it was
+ * first loaded.
+ */
+public final class LoadedJobs {
+    /** Stands for a context that outlives the transactions of the run. */
+    private static final ConnectionId SHARED = ConnectionId.NONE;
+
+    private final RowTracker run;
+    private final Map<Mark.Loaded.How, Position> places = new EnumMap<>(Mark.Loaded.How.class);
+    private int count;
+
+    LoadedJobs(RowTracker run) {
+        this.run = run;
+    }
+
+    /** Returns a number that grows with each load. */
+    public int count() {
+        return count;
+    }
+
+    public State add(Frame frame, Span at, Mark.Loaded.How how, State state) {
+        if (!run.followsRows) {
+            return state;
+        }
+        count++;
+        ConnectionId context = frame.scope().context();
+        Mark mark = new Mark.Loaded(state.on(context).isPresent() ? context : SHARED, how);
+        if (state.marks().contains(mark) || (state.on(context).isEmpty() && !outlives(context, how))) {
+            return state;
+        }
+        places.put(how, new Position(frame.member(), at));
+        return state.marked(mark);
+    }
+
+    /** Returns the state in which the transaction of a connection can end. */
+    public State ending(ConnectionId connection, State before) {
+        State state = before;
+        for (Mark mark : before.marks()) {
+            if (mark instanceof Mark.Loaded loaded
+                    && loaded.connection().equals(connection)
+                    && outlives(connection, loaded.how())) {
+                state = state.marked(new Mark.Loaded(SHARED, loaded.how()));
+            }
+        }
+        return state;
+    }
+
+    private boolean outlives(ConnectionId context, Mark.Loaded.How how) {
+        // Under a savepoint, the context is that of the transaction around it.
+        return context.equals(ConnectionId.UNKNOWN)
+                || run.model.jobLoads().mayBeInRequest(run.stack.first())
+                || (how != Mark.Loaded.How.LOCKED
+                        && context.equals(ConnectionId.THREAD)
+                        && run.model.mayBeInTransaction(run.stack.first()));
+    }
+
+    /**
+     * Returns why a query may give an old entity. If it {@code isChecked}, the database has compared the epoch, and
+     * only the flush can do harm.
+     */
+    Optional<Gap> before(ConnectionId context, boolean isChecked, State state) {
+        boolean joins = context.equals(ConnectionId.THREAD);
+        boolean shares = joins || run.model.jobLoads().mayBeInRequest(run.stack.first());
+        boolean hasFailed = state.on(context).filter(Transaction::failed).isPresent();
+        return Stream.of(Mark.Loaded.How.values())
+                .filter(how -> !isChecked || how == Mark.Loaded.How.ITSELF)
+                .filter(how -> (shares && state.marks().contains(new Mark.Loaded(SHARED, how)))
+                        || (state.marks().contains(new Mark.Loaded(context, how))
+                                && (how != Mark.Loaded.How.LOCKED || hasFailed)))
+                .findFirst()
+                .map(places::get)
+                .or(() -> run.model.jobLoads().before(run.stack.first(), joins, isChecked))
+                .map(RowGaps::loadedBefore);
+    }
+
+    /** Returns the state after a statement has changed rows of a claim table, which refreshes no object. */
+    State outdated(Sent statement, TableName table, State before) {
+        Invocation call = statement.call();
+        State state = before;
+        for (int row : before.rows()) {
+            if (run.model.sql().tableOf(run.rows.source(row).table()).equals(table)) {
+                state = run.rows.source(row).isManaged() || run.rows.source(row).isCurrent()
+                        ? state.withRow(row, each -> each.spoiled(RowGaps.outdated(call.position())))
+                        : state;
+            }
+        }
+        return state.marks().contains(new Mark.Loaded(call.frame().scope().context(), Mark.Loaded.How.LOCKED))
+                ? add(call.frame(), call.span(), Mark.Loaded.How.ITSELF, state)
+                : state;
+    }
+
+    /** Returns the state after a call of a library, which may flush or clear the context. */
+    public State flushedOrCleared(Invocation call, State before) {
+        if (!run.followsRows || !run.model.jobLoads().isOfJpa(call.body(), call.call())) {
+            return before;
+        }
+        ConnectionId context = call.frame().scope().context();
+        Mark unflushed = new Mark.Unflushed(context);
+        State state =
+                PersistenceContexts.isFlushedBy(call.body(), call.call()) ? before.unmarked(unflushed::equals) : before;
+        boolean clears = PersistenceContexts.isClearedBy(call.body(), call.call())
+                || call.name().equals("setReadOnly");
+        boolean isOfOtherEntity = ManagedEntities.isSession(call.owner())
+                && call.call().arguments().stream()
+                        .limit(1)
+                        .map(call.body()::type)
+                        .anyMatch(type -> run.model.isEntity(type.name())
+                                && !run.model.sql().mayLeadToJob(type));
+        if (isOfOtherEntity || (!clears && !EntityLocking.reloads(call.name()))) {
+            return state;
+        }
+        Gap gap = RowGaps.cleared(call.position());
+        for (Transaction transaction : state.on(context).stream().toList()) {
+            if (state.marks().contains(unflushed)) {
+                transaction.writes().forEach(each -> run.hooks.gaps().fail(each.site(), gap));
+            }
+            for (int row : transaction.rows().keySet()) {
+                if (clears && run.rows.source(row).isManaged()) {
+                    state = state.withRow(row, each -> each.with(new LockedRow.Detached(gap)));
+                }
+            }
+        }
+        return PersistenceContexts.isEmptiedBy(call.body(), call.call())
+                ? state.unmarked(mark -> mark instanceof Mark.Loaded loaded
+                        && (loaded.connection().equals(context)
+                                || (loaded.connection().equals(SHARED) && context.equals(ConnectionId.THREAD))))
+                : state;
+    }
+}

@@ -1,0 +1,263 @@
+package dev.fencing.code.commit.rows;
+
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.types.FreshValues;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Records the changes of a locked row's entity. A change that is not known to be of such a row fails its site. */
+public record RowChanges(RowTracker run) {
+
+    /**
+     * Assigns a field. {@code target} is its object, or its previous value. There is one state for each status that the
+     * value may be.
+     */
+    public List<State> store(Frame frame, Expression change, KnownField field, Tracked target, Tracked value, State before) {
+        if (!run.followsRows) {
+            return List.of(before);
+        }
+        Set<Site> sites = run.stores.map(each -> each.sitesOf(frame, change)).orElse(Set.of());
+        if (!(target.object() instanceof RowValue.OfRow own)
+                || (target.object() instanceof RowValue.Column && change instanceof Expression.Call)) {
+            if (!frame.member().isConstructor()) {
+                run.hooks.rows().assigned(field);
+            }
+            run.stores.ifPresent(each -> each.outsideRow(frame, change, sites, field, target));
+            return List.of(before);
+        }
+        int row = own.row();
+        RowMapping mapping = run.rows.source(row).mapping();
+        String attribute = own instanceof RowValue.Column column
+                ? column.attribute()
+                : field.field().name();
+        Position at = frame.call().callers().stream()
+                .filter(each -> sites.stream().anyMatch(site -> site.at().equals(each.span())))
+                .findFirst()
+                .orElse(new Position(frame.member(), change.span()));
+        State state = run.stores
+                .map(each -> each.inRow(frame, sites, row, attribute, target, value, before))
+                .orElse(before);
+        Optional<Gap> refusal =
+                mapping.entity().isEmpty() ? Optional.of(RowGaps.handedOver(at)) : mapping.refusal(attribute);
+        if (refusal.isPresent()) {
+            return List.of(state.withRow(row, each -> each.spoiled(refusal.get())));
+        } else if (mapping.isEpoch(attribute)) {
+            return List.of(
+                    mapping.table().hasTicket()
+                            ? ticket(frame, change, at, row, attribute, value, state)
+                            : epoch(at, row, attribute, value, state));
+        } else if (!mapping.columns().containsKey(attribute)) {
+            return List.of(run.stores
+                    .map(each -> each.withOther(row, attribute, value, state))
+                    .orElse(state));
+        }
+        return (value.object() instanceof RowValue.OneOf choice
+                        ? choice.constants().stream().sorted(Comparator.comparing(Constant::name))
+                        : Stream.of(value.constant()))
+                .map(each -> stored(
+                        row,
+                        attribute,
+                        mapping.literal(attribute, each).orElse(LockedRow.ANY_VALUE),
+                        changedValue(row, attribute).is(each),
+                        state))
+                .toList();
+    }
+
+    private State epoch(Position at, int row, String attribute, Tracked value, State state) {
+        RowSource source = run.rows.source(row);
+        // A second store is refused, so that a loop gives no endless series of values.
+        if (value.object() instanceof RowValue.Column column
+                && column.row() == row
+                && column.attribute().equals(attribute)
+                && column.isAsRead()
+                && column.added() > 0
+                && source.isCurrent()
+                && state.row(row).flatMap(each -> each.stored(attribute)).isEmpty()) {
+            return stored(
+                    row,
+                    attribute,
+                    source.alias() + "." + source.table().epochColumn() + " + " + column.added(),
+                    Tracked.UNKNOWN.holding(column),
+                    state);
+        }
+        return stored(
+                row,
+                attribute,
+                LockedRow.ANY_VALUE,
+                changedValue(row, attribute),
+                state.withRow(row, each -> each.with(new LockedRow.WrongEpoch(RowGaps.notRaised(attribute, at)))));
+    }
+
+    private State ticket(
+            Frame frame, Expression change, Position at, int row, String attribute, Tracked value, State state) {
+        if (value.constant().equals(Constant.NULL)) {
+            return stored(row, attribute, "NULL", changedValue(row, attribute).is(Constant.NULL), state);
+        }
+        Optional<String> why = writtenValue(frame, change)
+                .filter(any -> run.rows.source(row).isCurrent())
+                .map(each -> new FreshValues(run.model.module()).repeated(each).map(FreshValues.Repeated::why))
+                .orElse(Optional.of("is not known to be new"));
+        return stored(
+                row,
+                attribute,
+                "gen_random_uuid()",
+                changedValue(row, attribute)
+                        .named(value.identity()
+                                .or(() -> Optional.of(Identity.at(run.stack.place(frame, change.span()))))),
+                why.isPresent()
+                        ? state.withRow(
+                                row, each -> each.with(new LockedRow.WrongEpoch(RowGaps.oldTicket(at, why.get()))))
+                        : state);
+    }
+
+    /**
+     * Returns the stored expression. That of a setter is the argument of this call, because its other calls may clear
+     * the ticket.
+     */
+    private Optional<Mention> writtenValue(Frame frame, Expression change) {
+        Optional<Mention> value = (change instanceof Expression.Call call
+                        ? call.arguments().stream().findFirst()
+                        : change instanceof Expression.Assignment store
+                                        && store.operator().equals("=")
+                                ? Optional.of(store.value())
+                                : Optional.<Expression>empty())
+                .map(each -> new Mention(frame.member(), each));
+        List<Position> callers = frame.call().callers();
+        for (int i = callers.size() - 1; i >= 0 && value.isPresent(); i--) {
+            int position = run.model.graph().parameter(value.get());
+            if (position < 0
+                    || !run.model.isEntity(value.get().member().className())
+                    || run.model
+                            .graph()
+                            .body(value.get().member())
+                            .syntax()
+                            .isReassigned(value.get().at())) {
+                break;
+            }
+            Position caller = callers.get(i);
+            value = run.model.graph().body(caller.member()).syntax().calls().stream()
+                    .filter(call -> call.span().equals(caller.span())
+                            && position < call.arguments().size())
+                    .findFirst()
+                    .map(call -> new Mention(caller.member(), call.arguments().get(position)));
+        }
+        return value;
+    }
+
+    private static Tracked changedValue(int row, String attribute) {
+        return Tracked.UNKNOWN.holding(new RowValue.Column(row, attribute, false, 0));
+    }
+
+    private State stored(int row, String attribute, String sql, Tracked value, State before) {
+        State state = before.withRow(
+                row,
+                each -> each.without(fact -> fact instanceof LockedRow.Stored old
+                                && old.attribute().equals(attribute))
+                        .with(new LockedRow.Stored(attribute, sql, value)));
+        return run.stores.map(each -> each.claimedRows().changed(row, state)).orElse(state);
+    }
+
+    /**
+     * Returns the result of a statement that saves or deletes locked entities. Saving a managed entity adds nothing to
+     * its changes.
+     */
+    Optional<State.Result> savedOrDeleted(Sent statement, State.Result result) {
+        Invocation call = statement.call();
+
+        boolean deletes = ManagedEntities.deletes(call.name());
+        if (!savesOrDeletesRow(statement)) {
+            run.stores.ifPresent(each -> each.fail(call.sites(), run.queries.doubt()));
+            return Optional.empty();
+        }
+        Tracked job = call.arguments().get(0);
+        State state =
+                run.stores.map(each -> each.saved(call, job, result.state())).orElse(result.state());
+        if (job.object() instanceof RowValue.OfRow own && state.row(own.row()).isPresent()) {
+            if (!state.connectionOf(own.row()).equals(statement.connection())) {
+                run.stores.ifPresent(each -> each.fail(call.sites(), Gap.OTHER_CONNECTION));
+                return Optional.empty();
+            }
+            state = deletes ? state.withRow(own.row(), each -> each.with(LockedRow.Flag.DELETED)) : state;
+        }
+        return Optional.of(state.giving(deletes ? result.value() : job));
+    }
+
+    private boolean savesOrDeletesRow(Sent statement) {
+        Invocation call = statement.call();
+        if (call.arguments().size() != 1 || !RowValue.isEntity(call.arguments().get(0))) {
+            return false;
+        }
+        String name = call.name();
+        boolean saves = ManagedEntities.insertsOrUpdates(name)
+                || ManagedEntities.updates(name)
+                || ManagedEntities.onlyInserts(name);
+        // A repository may redeclare such a method with a query of its own.
+        boolean hasOwnQuery = !call.targets().isEmpty() && !statement.texts().isEmpty();
+        return (saves || ManagedEntities.deletes(name))
+                && run.model.jobLoads().isOfJpa(call.body(), call.call())
+                && !hasOwnQuery;
+    }
+
+    /** Code that is not followed, such as a generated mapper, may set any field of an entity, or add to its list. */
+    public State handedOver(Invocation call, State before) {
+        TypedBody body = call.body();
+        if (!run.rows.areInUse()
+                || call.operands().stream().noneMatch(each -> each.object() instanceof RowValue.OfRow)
+                || body.types().callees().logs(call.call())) {
+            return before;
+        }
+        boolean isUsed = body.syntax().isUsed(call.call());
+        List<Member> targets = run.model.targets(body, call.call());
+        boolean onlyReads = (!targets.isEmpty() && targets.stream().allMatch(Member::hasBody))
+                || (call.arguments().size() == 1 && isUsed)
+                || PlainCalls.throwsOnlyItsOwn(call.owner())
+                || (call.name().equals(BodySyntax.CONSTRUCTOR)
+                        && run.model.graph().isApplication(call.owner()))
+                || body.field(call.call()).isPresent()
+                || ManagedEntities.isSession(call.owner());
+        List<Tracked> changed = new ArrayList<>(onlyReads ? List.of() : call.arguments());
+        call.positions()
+                .filter(i -> !isUsed
+                        && body.type(call.call().arguments().get(i)).isContainer()
+                        && !Containers.isContainer(call.owner()))
+                .forEach(i -> changed.add(call.arguments().get(i)));
+        if (Containers.isContainer(call.owner())
+                && (Containers.keepsArgument(call.name())
+                        || Containers.mutates(call.name())
+                        || call.name().matches("(?i).*iterator|subList|remove.*|retainAll"))) {
+            changed.add(call.receiver());
+        }
+        State state = run.tests.usedOtherwise(call.operands(), before);
+        for (Tracked each : changed) {
+            if (RowValue.isEntity(each) && each.object() instanceof RowValue.OfRow own) {
+                state = state.withRow(own.row(), row -> row.spoiled(RowGaps.handedOver(call.position())));
+            }
+        }
+        return state;
+    }
+}

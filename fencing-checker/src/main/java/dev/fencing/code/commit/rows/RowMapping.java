@@ -1,0 +1,139 @@
+package dev.fencing.code.commit.rows;
+
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.table.ClaimTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Relates the attributes of an object to the columns of the claim table from which it was read.
+ *
+ * @param table the table as its query names it, which may be by its entity
+ * @param columns the columns of that table, by their attributes
+ * @param entity the entity, if JPA manages the object
+ */
+public record RowMapping(
+        ProgramIndex module,
+        ClaimTable table,
+        boolean namesEntity,
+        Map<String, String> columns,
+        Optional<Entities.Entity> entity) {
+    static RowMapping ofEntity(TransactionModel model, ClaimTable table, Entities.Entity entity) {
+        ClaimTable declared = model.sql().declarationOf(table);
+        List<String> inTable = columnsOf(declared);
+        List<String> inQuery = columnsOf(table);
+        Map<String, String> columns = new HashMap<>();
+        for (int i = 0; i < inTable.size(); i++) {
+            columns.put(Entities.of(model.module()).attribute(entity, inTable.get(i)), inQuery.get(i));
+        }
+        return new RowMapping(model.module(), table, !declared.equals(table), columns, Optional.of(entity));
+    }
+
+    static List<String> columnsOf(ClaimTable table) {
+        return Stream.of(
+                        Stream.of(table.epochColumn(), table.statusColumn(), table.leaseColumn()),
+                        table.holderColumn().stream(),
+                        table.keyColumns().stream())
+                .flatMap(each -> each)
+                .filter(each -> !each.equals(ClaimTable.NONE))
+                .toList();
+    }
+
+    boolean is(String attribute, String column) {
+        return column.equals(columns.get(attribute));
+    }
+
+    public boolean isEpoch(String attribute) {
+        return is(attribute, table.epochColumn());
+    }
+
+    boolean isStatus(String attribute) {
+        return is(attribute, table.statusColumn());
+    }
+
+    public boolean isLease(String attribute) {
+        return is(attribute, table.leaseColumn());
+    }
+
+    /** Returns the position of an attribute in the key, or -1. */
+    int inKey(String attribute) {
+        return table.keyColumns().indexOf(columns.getOrDefault(attribute, "?"));
+    }
+
+    public String column(String attribute) {
+        return namesEntity && entity.isPresent()
+                ? attribute
+                : columns.getOrDefault(
+                        attribute,
+                        entity.map(each -> Entities.of(module).column(each.className(), attribute))
+                                .orElse(attribute));
+    }
+
+    Optional<Attribute> mapped(String attribute) {
+        return entity.flatMap(each -> module.fieldSignature(each.className(), attribute))
+                .map(field -> Attribute.of(module, field));
+    }
+
+    /** Returns what the database has for a constant. A converter may store anything. */
+    Optional<String> literal(String attribute, Constant value) {
+        Optional<Attribute> mapped = mapped(attribute);
+        if (!value.equals(Constant.NULL)
+                && mapped.flatMap(each -> each.annotation("Convert")).isPresent()) {
+            return Optional.empty();
+        } else if (value.kind() != Constant.Kind.ENUM) {
+            return value.asSql();
+        }
+        Optional<String> name = Constant.ofText(value.name()).asSql();
+        if (entity.isEmpty()) {
+            return name;
+        }
+        return mapped.flatMap(field -> field.annotation("Enumerated")
+                .flatMap(stored -> Attribute.constants(stored, "value").contains("STRING")
+                        ? name
+                        : module.type(field.target())
+                                .map(type -> String.valueOf(type.type().fields().stream()
+                                        .map(Field::name)
+                                        .toList()
+                                        .indexOf(value.name())))));
+    }
+
+    /** The same for the status, whichever attribute has it. */
+    Optional<String> statusLiteral(Constant value) {
+        return literal(
+                columns.keySet().stream().filter(this::isStatus).findFirst().orElse(""), value);
+    }
+
+    boolean isHeld(String literal) {
+        return table.claimedStatuses().stream().anyMatch(literal.replace("'", "")::equalsIgnoreCase);
+    }
+
+    /** Returns why no statement can stand for a change of an attribute. */
+    public Optional<Gap> refusal(String attribute) {
+        if (inKey(attribute) >= 0 || columns.keySet().stream().anyMatch(each -> each.startsWith(attribute + "."))) {
+            return Optional.of(RowGaps.embeddedOrKey(attribute));
+        }
+        return mapped(attribute)
+                .filter(each -> columns.containsKey(attribute)
+                        && (!each.isPersistent()
+                                || each.annotations().stream()
+                                        .anyMatch(mapping -> mapping.is("Version")
+                                                || mapping.is("Formula")
+                                                || mapping.is("Generated")
+                                                || mapping.value("write").isPresent()
+                                                || mapping.value("updatable")
+                                                        .filter(value -> !Trees.isLiteral(value, "true"))
+                                                        .isPresent())))
+                .map(any -> RowGaps.notUpdatable(attribute));
+    }
+}

@@ -1,0 +1,64 @@
+package dev.fencing.code.commit.rows;
+
+import dev.fencing.code.commit.claimcheck.CallStack;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.claimcheck.CheckedClaims;
+import java.util.Optional;
+
+/**
+ * Holds the parts that follow the locked rows of one run. The interpreter hands them its queries, tests and
+ * assignments.
+ */
+public final class RowTracker {
+
+    final TransactionModel model;
+    final CallStack stack;
+    final CheckedClaims checks;
+    final RowHooks hooks;
+    final boolean followsRows;
+    final Rows rows = new Rows(this);
+    final RowQueries queries = new RowQueries(this);
+    final RowTests tests = new RowTests(this);
+    final EpochComparisons comparisons = new EpochComparisons(this);
+    final RowChanges changes = new RowChanges(this);
+    final LoadedJobs loaded = new LoadedJobs(this);
+    final Optional<EntityStores> stores;
+
+    /** Without {@code followsRows}, no query starts a row, so no test in Java counts as a claim check. */
+    public RowTracker(CallStack stack, CheckedClaims checks, RowHooks hooks, boolean followsRows) {
+        this.model = checks.model();
+        this.stack = stack;
+        this.checks = checks;
+        this.hooks = hooks;
+        this.followsRows = followsRows;
+        this.stores = hooks.entities().map(listener -> new EntityStores(this, listener));
+    }
+
+    public Rows rows() {
+        return rows;
+    }
+
+    public RowQueries queries() {
+        return queries;
+    }
+
+    public RowTests tests() {
+        return tests;
+    }
+
+    public EpochComparisons comparisons() {
+        return comparisons;
+    }
+
+    public RowChanges changes() {
+        return changes;
+    }
+
+    public LoadedJobs loaded() {
+        return loaded;
+    }
+
+    public Optional<EntityStores> stores() {
+        return stores;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.fencing.code.commit.spring;
+
+import dev.fencing.code.commit.Position;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.CallbackUse;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.library.Propagation;
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Lambdas;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the code that Spring runs after a commit, while the finished transaction is still bound to the thread. A
+ * boundary that joins it rolls nothing back, and restoring auto-commit then commits its writes.
+ */
+public final class AfterCommit {
+
+    private final CallGraph graph;
+    private final SpringModel spring;
+    private final Map<Member, List<Span>> code = new HashMap<>();
+
+    AfterCommit(CallGraph graph, SpringModel spring) {
+        this.graph = graph;
+        this.spring = spring;
+        FrameworkCalls events = FrameworkCalls.of(graph);
+        Worklist<Position> pending = Worklist.of(Stream.concat(
+                        events.listeners().stream()
+                                .filter(each -> !events.runsBeforeCommit(each) && joins(each))
+                                .map(AfterCommit::whole),
+                        graph.inFilesWith("TransactionSynchronization").flatMap(this::synchronizations))
+                .toList());
+        for (Position each : pending) {
+            code.computeIfAbsent(each.member(), key -> new ArrayList<>()).add(each.span());
+            Links.of(graph).from(each.member()).stream()
+                    .filter(link -> runsIn(each, link.call().span())
+                            && graph.body(link.caller()).targets(link.call()).contains(link.callee()))
+                    .filter(link -> joins(link.callee())
+                            || spring.proxies().ofLink(link).mayBypass())
+                    .map(link -> whole(link.callee()))
+                    .forEach(pending::add);
+        }
+    }
+
+    public boolean covers(Member member, Span at) {
+        return code.getOrDefault(member, List.of()).stream().anyMatch(each -> runsIn(new Position(member, each), at));
+    }
+
+    /** Returns the callbacks of a member, and the tasks that its callers pass for those to run. */
+    private Stream<Position> synchronizations(Member member) {
+        BodySyntax syntax = graph.body(member).syntax();
+        List<Parameter> parameters = member.method().parameters();
+        return Stream.concat(
+                        Stream.of(member.method()),
+                        syntax.nodes(Expression.New.class)
+                                .flatMap(each -> each.body().stream())
+                                .flatMap(type -> type.methods().stream()))
+                .filter(each -> SpringTransactions.followsTransaction(each.name())
+                        && each.parameters().stream()
+                                .allMatch(status -> status.type().equals("int")))
+                .map(each -> new Position(member, each.span()))
+                .flatMap(callback -> Stream.concat(
+                        Stream.of(callback),
+                        IntStream.range(0, parameters.size())
+                                .filter(i -> syntax.uses(parameters.get(i)).stream()
+                                        .anyMatch(use ->
+                                                syntax.calledOn(use).isPresent() && runsIn(callback, use.span())))
+                                .boxed()
+                                .flatMap(i -> graph.arguments(member, i))
+                                .filter(task -> Trees.isFunction(task.at()))
+                                .map(task ->
+                                        new Position(task.member(), task.at().span()))));
+    }
+
+    /** A task that the code hands to an executor has a thread, and so a transaction, of its own. */
+    private boolean runsIn(Position outer, Span at) {
+        TypedBody body = graph.body(outer.member());
+        return outer.span().contains(at)
+                && body.syntax().calls().stream()
+                        .filter(call -> outer.span().contains(call.span())
+                                && call.arguments().stream()
+                                        .anyMatch(each -> Lambdas.isClosure(each)
+                                                && each.span().contains(at)))
+                        .allMatch(call -> spring.wiring().isTemplateCall(body, call)
+                                ? !spring.wiring()
+                                        .propagations(outer.member(), body.receiver(call), true)
+                                        .equals(Set.of(Propagation.REQUIRES_NEW))
+                                : !body.targets(call).isEmpty()
+                                        || PlainCalls.isStream(body.owner(call))
+                                        || CallbackUse.of(body.owner(call), call.name())
+                                                .isInPlace());
+    }
+
+    private boolean joins(Member method) {
+        ProxyAdvice advice = spring.advice(method);
+        return !advice.isAsynchronous()
+                && advice.transaction()
+                        .filter(rules -> rules.propagation() == Propagation.REQUIRES_NEW
+                                || rules.propagation() == Propagation.NOT_SUPPORTED)
+                        .isEmpty();
+    }
+
+    private static Position whole(Member member) {
+        return new Position(member, member.method().span());
+    }
+}

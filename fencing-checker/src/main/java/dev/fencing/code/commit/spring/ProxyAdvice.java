@@ -1,0 +1,25 @@
+package dev.fencing.code.commit.spring;
+
+import dev.fencing.code.commit.Gap;
+import java.util.Optional;
+
+/**
+ * What the proxy of a bean does around one of its methods.
+ *
+ * @param isInterceptedOutside whether other advice may run around the transaction
+ * @param isInterceptedInside whether an aspect of the application may run inside it
+ * @param doubt why the method may behave otherwise than its code and annotations say
+ */
+public record ProxyAdvice(
+        Optional<TransactionRules> transaction,
+        boolean isJdbiTransaction,
+        boolean isAsynchronous,
+        boolean isInterceptedOutside,
+        boolean isInterceptedInside,
+        Optional<Gap> doubt) {
+
+    /** Whether the proxy does anything that matters here. */
+    public boolean isPresent() {
+        return transaction.isPresent() || isAsynchronous || isInterceptedOutside;
+    }
+}

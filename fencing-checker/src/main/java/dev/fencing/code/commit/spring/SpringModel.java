@@ -1,0 +1,55 @@
+package dev.fencing.code.commit.spring;
+
+import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What Spring does around the methods of a program. Nothing is computed before a proof asks for it. */
+public final class SpringModel {
+
+    private final CallGraph graph;
+    private final ExecutedSql sql;
+    private final Map<Member, ProxyAdvice> advice = new HashMap<>();
+    private @Nullable Wiring wiring;
+
+    public SpringModel(CallGraph graph, ExecutedSql sql) {
+        this.graph = graph;
+        this.sql = sql;
+    }
+
+    public Wiring wiring() {
+        if (wiring == null) {
+            wiring = new Wiring(graph, sql);
+        }
+        return wiring;
+    }
+
+    public ProxyAdvice advice(Member method) {
+        Aspects aspects = graph.module().shared(Aspects.class, "", () -> new Aspects(graph));
+        return advice.computeIfAbsent(method, key -> new ProxyReader(graph, method).read(aspects));
+    }
+
+    /** Whether a call passes a proxy that matters. */
+    public Passage passage(Member caller, Expression.Call call, Member callee) {
+        return advice(callee).isPresent() ? proxies().ofCall(caller, call, callee) : Passage.NEVER;
+    }
+
+    /** The same for all calls of a method. */
+    public Passage passage(Member method) {
+        return advice(method).isPresent() ? proxies().ofAllCalls(method) : Passage.NEVER;
+    }
+
+    public AfterCommit afterCommit() {
+        return graph.module().shared(AfterCommit.class, "", () -> new AfterCommit(graph, this));
+    }
+
+    public Proxies proxies() {
+        return Proxies.of(graph);
+    }
+}

@@ -1,0 +1,267 @@
+package dev.fencing.code.commit.spring;
+
+import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.execution.TemplateSettings;
+import dev.fencing.code.execution.TransactionalAnnotation;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.Propagation;
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.library.Transactions;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.paths.Pools;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Lambdas;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which objects take part in Spring's transactions on the application's own pool. What Boot configures by
+ * default does, unless the sources replace it.
+ */
+public final class Wiring {
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final ExecutedSql sql;
+    private final TemplateSettings templates;
+    private final List<Member> beans;
+
+    private final boolean mayBatch;
+    private final Map<List<Object>, Boolean> answers = new HashMap<>();
+
+    Wiring(CallGraph graph, ExecutedSql sql) {
+        this.graph = graph;
+        this.module = graph.module();
+        this.sql = sql;
+        this.templates = TemplateSettings.of(graph);
+        this.beans = graph.inFilesWith("Bean")
+                .filter(each -> graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
+                .toList();
+
+        this.mayBatch = mentions(StatementApis.BATCH_EXECUTOR);
+    }
+
+    public boolean mentions(String code) {
+        return module.files().stream().anyMatch(file -> SourceText.contains(file, code));
+    }
+
+    /** Whether a mapper may return no real update count. */
+    public boolean mayBatch(Member method) {
+        return mayBatch && !sql.declared().isRepository(method.className());
+    }
+
+    /** Whether a call may run a lambda, or a method of a local or anonymous class. Those are not among its targets. */
+    public boolean hasUnlistedTarget(TypedBody body, Expression.Call call) {
+        return ask(
+                "unlisted",
+                body.member(),
+                call,
+                () -> !Trees.nameOf(body.receiver(call)).equals("super")
+                        && !call.name().equals(BodySyntax.CONSTRUCTOR)
+                        && body.targets(call).stream()
+                                .filter(each -> !sql.declared().isDeclaration(each))
+                                .anyMatch(each -> isOverriddenLocally(each)
+                                        || (!each.hasBody() && mayBeLambda(body, call, each.className()))));
+    }
+
+    private boolean isOverriddenLocally(Member method) {
+        String type = method.className();
+        return (!method.method().isFinal() || method.in().isEnum())
+                && module.implementations().subclasses(type).stream()
+                        .filter(each ->
+                                module.implementations().named(type).stream().noneMatch(each::isSame))
+                        .flatMap(each -> each.type().methods().stream())
+                        .anyMatch(each -> each.name().equals(method.method().name()));
+    }
+
+    /** Spring can inject a lambda only if a bean method returns one. */
+    private boolean mayBeLambda(TypedBody body, Expression.Call call, String type) {
+        boolean isComponent = Proxies.of(graph).isOnInjectedBean(body.member(), call)
+                && beans.stream().noneMatch(each -> module.isSubtype(module.resultOf(each), type));
+        return !isComponent && !Lambdas.of(module).implementing(type).isEmpty();
+    }
+
+    /** Whether a statement runs on the connection that Spring has bound to the thread. */
+    public boolean joinsThread(Member member, Expression.Call call, boolean trusted) {
+        return ask("joins " + trusted, member, call, () -> {
+            TypedBody body = graph.body(member);
+            Expression receiver = body.receiver(call);
+            Optional<List<Mention>> origins = Pools.of(graph).origins(new Mention(member, receiver));
+            List<Mention> known = origins.orElseGet(() -> body.syntax()
+                    .chain(receiver)
+                    .map(each -> new Mention(member, each))
+                    .toList());
+            List<String> types = known.stream()
+                    .flatMap(each -> module.withSupertypes(typeOf(each)).stream())
+                    .toList();
+            boolean looksUp = !body.targets(call).isEmpty()
+                    || types.stream()
+                            .anyMatch(type -> Transactions.joins(type)
+                                    || sql.declared().isRepository(type)
+                                    || sql.declared().isMapper(type));
+            return looksUp
+                    && types.stream().noneMatch(StatementApis::hasOwnConnections)
+                    && !leavesTransaction(body.owner(call), body.targets(call))
+                    && (trusted || (origins.isPresent() && !isPoolReplaced()))
+                    && isUnwrapped(known)
+                    && (types.stream().noneMatch(SpringTransactions::needsAwarePool) || isAware(known));
+        });
+    }
+
+    /** The annotation of a repository also applies to the methods that it inherits from the library. */
+    private boolean leavesTransaction(String type, List<Member> targets) {
+        return targets.stream().noneMatch(each -> each.className().equals(type))
+                && module.withSupertypes(type).stream()
+                        .flatMap(each -> module.type(each).stream())
+                        .flatMap(in -> graph.withMetaAnnotations(in, in.type().annotations()))
+                        .flatMap(each -> TransactionalAnnotation.of(each).stream())
+                        .anyMatch(TransactionalAnnotation::mayLeaveCaller);
+    }
+
+    /** jOOQ joins only through Spring's proxy of the pool, which Boot gives it. */
+    private boolean isAware(List<Mention> origins) {
+        Predicate<Mention> isProxy = each -> SpringTransactions.isAwarePool(typeOf(each));
+        return origins.stream()
+                        .anyMatch(each -> (each.at() instanceof Expression.New || each.at() instanceof Expression.Call)
+                                && createsContext(graph.body(each.member()), each.at()))
+                ? origins.stream().anyMatch(isProxy)
+                : beans.stream()
+                        .filter(each -> SpringTransactions.configuresContext(module.resultOf(each)))
+                        .allMatch(each -> graph.body(each).syntax().expressions().stream()
+                                .map(code -> new Mention(each, code))
+                                .anyMatch(isProxy));
+    }
+
+    private static boolean createsContext(TypedBody body, Expression code) {
+        Expression.Call call = body.syntax().asCall(code);
+        return SpringTransactions.createsContext(body.owner(call), call.name());
+    }
+
+    public boolean isOwnPool(Member member, Expression value) {
+        return Pools.of(graph)
+                .origins(new Mention(member, value))
+                .filter(this::isUnwrapped)
+                .isPresent();
+    }
+
+    /** Spring binds a connection to one {@code DataSource} object, so a wrapper of the pool has other transactions. */
+    private boolean isUnwrapped(List<Mention> origins) {
+        for (Mention each : origins) {
+            TypedBody body = graph.body(each.member());
+            List<String> made = each.at() instanceof Expression.New created
+                    ? module.withSupertypes(
+                            module.qualified(created.type(), each.member().in()))
+                    : List.of();
+            boolean isOwn = each.at() instanceof Expression.Call call
+                    && body.targets(call).isEmpty()
+                    && (StatementApis.opensConnection(body.owner(call), call.name())
+                            || SpringTransactions.buildsPool(body.owner(call), call.name()));
+            if (isOwn
+                    || (made.stream().anyMatch(SpringTransactions::wrapsPool)
+                            && made.stream().noneMatch(SpringTransactions::isAwarePool))
+                    || (made.stream().anyMatch(SpringTransactions::isManager)
+                            && !SpringTransactions.isKnownManager(
+                                    made.get(0), !Entities.of(module).all().isEmpty()))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether a setter gives a template, a manager or the factory of some sessions another pool. */
+    private boolean isPoolReplaced() {
+        return ask(
+                "pool",
+                "",
+                () -> graph.calling(SpringTransactions::setsPool)
+                        .map(graph::body)
+                        .anyMatch(body -> body.syntax().calls().stream()
+                                .filter(call -> SpringTransactions.setsPool(call.name())
+                                        && body.syntax()
+                                                .chain(call)
+                                                .anyMatch(step -> SpringTransactions.takesPool(
+                                                        body.type(step).name())))
+                                .anyMatch(call ->
+                                        !call.arguments().stream().allMatch(pool -> isOwnPool(body.member(), pool)))));
+    }
+
+    /** Whether a transaction manager, which is the default one if its name is empty, manages the application's pool. */
+    public boolean isOwnManager(String name) {
+        return ask("manager", name, () -> {
+            List<Member> all = beans.stream()
+                    .filter(each -> SpringTransactions.isManager(module.resultOf(each)))
+                    .toList();
+            List<Member> chosen = all.size() == 1
+                    ? all
+                    : all.stream()
+                            .filter(each -> graph.methodAnnotations(each).anyMatch(DataSources::isPrimary))
+                            .toList();
+            boolean isDefault = name.isEmpty()
+                    || (all.isEmpty()
+                            ? name.equals(SpringTransactions.DEFAULT_MANAGER)
+                            : chosen.stream()
+                                    .allMatch(each -> each.method().name().equals(name)));
+            return isDefault
+                    && (all.isEmpty() || chosen.size() == 1)
+                    && chosen.stream()
+                            .flatMap(graph::results)
+                            .allMatch(each -> isOwnPool(each.member(), each.at())
+                                    && graph.body(each.member()).syntax().sources().ends(each.at()).stream()
+                                            .allMatch(Expression.New.class::isInstance))
+                    && !isPoolReplaced()
+                    && SpringTransactions.MANAGER_SETTINGS.stream().noneMatch(this::mentions);
+        });
+    }
+
+    public boolean isTemplateCall(TypedBody body, Expression.Call call) {
+        return module.hasSupertype(
+                body.owner(call), type -> module.type(type).isEmpty() && Transactions.bindsToThread(type, call.name()));
+    }
+
+    /** Returns the propagations that a template may have. */
+    public Set<Propagation> propagations(Member member, Expression template, boolean trusted) {
+        TemplateSettings.Settings settings = templates.of(member, template);
+        boolean isKnown = trusted
+                || (settings.isTraced()
+                        && !settings.isReadOnly()
+                        && isOwnManager("")
+                        && settings.managers().stream().allMatch(each -> isOwnPool(each.member(), each.at())));
+        return isKnown
+                ? settings.propagations().stream().map(Propagation::named).collect(Collectors.toSet())
+                : Set.of(Propagation.UNKNOWN);
+    }
+
+    private String typeOf(Mention use) {
+        return graph.body(use.member()).type(use.at()).name();
+    }
+
+    private boolean ask(String question, Member member, Expression code, Supplier<Boolean> answer) {
+        return ask(question, List.of(member, code.span()), answer);
+    }
+
+    /** One question may ask another, which {@code computeIfAbsent} does not allow. */
+    private boolean ask(String question, Object subject, Supplier<Boolean> answer) {
+        List<Object> key = List.of(question, subject);
+        if (!answers.containsKey(key)) {
+            answers.put(key, answer.get());
+        }
+        return Boolean.TRUE.equals(answers.get(key));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.fencing.code.commit.state;
+
+/** Something that has happened on a path, and that keeps it from being joined with the others. */
+public sealed interface Mark {
+
+    /** MyBatis has only queued a claim check, and has returned no real update count. */
+    record Batched() implements Mark {}
+
+    /** The first statement of a lock proof has run. */
+    record Locked(ConnectionId connection) implements Mark {}
+
+    /** The persistence context may have a job's entity. */
+    record Loaded(ConnectionId connection, How how) implements OfTransaction {
+        public enum How {
+            /** A query for the job, or its claim, has loaded it. */
+            ITSELF,
+            /** Other code may have, as through an association. */
+            POSSIBLY,
+            /** It is up to date for as long as its lock lasts. */
+            LOCKED
+        }
+    }
+
+    /** A job's entity has changes that JPA has not sent. */
+    record Unflushed(ConnectionId connection) implements OfTransaction {}
+
+    /** A locked row has been claimed. The epoch is its raised column, or the identity of its ticket. */
+    record Claimed(int row, Object epoch) implements Mark {}
+
+    /** A claim method has returned, and the transaction of its statement goes on. */
+    record Uncommitted(ConnectionId connection) implements OfTransaction {}
+
+    /** That transaction has been rolled back. */
+    record RolledBack() implements Mark {}
+
+    /**
+     * The code is a callback whose statements need not be followed: its caller has no transaction, or any of them may
+     * end that.
+     */
+    record IgnoresCaller() implements Mark {}
+
+    /** A check of this claim has found no row. */
+    record Missed(ClaimId claim) implements Mark {}
+
+    /** A mark that ends with the transaction of a connection. */
+    sealed interface OfTransaction extends Mark {
+        ConnectionId connection();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.fencing.code.commit.state;
+
+import java.util.List;
+import java.util.Set;
+
+/** What a value has to do with a {@link LockedRow}. */
+public sealed interface RowValue {
+    /** A value of one known row. */
+    sealed interface OfRow extends RowValue {
+        int row();
+    }
+
+    /** The entity or object of a row, or an optional or a list that has at most that one. */
+    record Whole(int row) implements OfRow {}
+
+    /** The rows of a query. The proof follows one of them, which may be any, so what it shows holds for each. */
+    record Batch(int row) implements OfRow {}
+
+    /** The other rows of a batch, one of them, or a value of one. */
+    record Others() implements RowValue {}
+
+    /**
+     * The value of an attribute.
+     *
+     * @param isAsRead whether it is what the query has returned, plus {@code added}
+     */
+    record Column(int row, String attribute, boolean isAsRead, long added) implements OfRow {}
+
+    /** A field of an object that the code has just made, and that has no row yet. */
+    record OfNewObject() implements RowValue {}
+
+    /** One of several constants, as a status may be. */
+    record OneOf(Set<Constant> constants) implements RowValue {}
+
+    /** A collection of constants. */
+    record AllOf(List<Constant> constants) implements RowValue {}
+
+    /** Whether a value is the object of a row, or a collection of such objects, rather than an attribute. */
+    static boolean isEntity(Tracked value) {
+        return value.object() instanceof Whole || value.object() instanceof Batch || value.object() instanceof Others;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.fencing.code.commit.state;
+
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.types.Exceptions;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The class of an exception.
+ *
+ * @param exact whether it cannot be a subclass
+ * @param unchecked whether it is known to be unchecked even if its superclasses are unknown
+ */
+public record Thrown(String type, boolean exact, Source source, boolean unchecked) {
+
+    /** Who has created an exception, which limits its classes. */
+    public enum Source {
+        ANY,
+        /** It is of no class of the application. */
+        LIBRARY,
+        /** It reports a failed statement, for which no library uses a class such as {@code NumberFormatException}. */
+        DATABASE
+    }
+
+    public static final Thrown OF_LIBRARY = new Thrown(Exceptions.RUNTIME, false, Source.LIBRARY, true);
+    public static final Thrown OF_DATABASE = new Thrown(Exceptions.RUNTIME, false, Source.DATABASE, true);
+    public static final Thrown ANY_UNCHECKED = new Thrown(Exceptions.RUNTIME, false, Source.ANY, true);
+
+    public static Thrown anyOf(String type) {
+        return new Thrown(type, false, Source.ANY, false);
+    }
+
+    public List<String> supertypes(ProgramIndex module) {
+        List<String> all = new ArrayList<>(Exceptions.hierarchy(module, type));
+        all.addAll(
+                unchecked && !all.contains(Exceptions.THROWABLE) ? Exceptions.GENERAL : List.of(Exceptions.THROWABLE));
+        return all;
+    }
+
+    public boolean is(ProgramIndex module, String other) {
+        return supertypes(module).contains(Exceptions.qualified(module, other));
+    }
+
+    public boolean isUnchecked(ProgramIndex module) {
+        return is(module, Exceptions.RUNTIME) || is(module, "java.lang.Error");
+    }
+
+    public boolean mayBe(ProgramIndex module, String other) {
+        if (is(module, other)) {
+            return true;
+        }
+        boolean isOwn = module.type(other).isPresent();
+        List<String> above = Exceptions.hierarchy(module, other);
+        boolean mayBeAbove = !isOwn && !Exceptions.hierarchy(module, type).contains(Exceptions.THROWABLE);
+        boolean mayBeBelow = !exact
+                && !(source != Source.ANY && isOwn)
+                && !(source == Source.DATABASE && PlainCalls.isOfBadValue(Exceptions.qualified(module, other)))
+                && (above.contains(Exceptions.qualified(module, type)) || !above.contains(Exceptions.THROWABLE));
+        return mayBeAbove || mayBeBelow;
+    }
+}

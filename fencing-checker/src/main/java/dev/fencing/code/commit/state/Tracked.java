@@ -1,0 +1,198 @@
+package dev.fencing.code.commit.state;
+
+import java.util.Collection;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known about a value.
+ *
+ * @param claims the claims from which it is computed
+ * @param exact whether it is a claim, an input, or an unchanged part of one, rather than computed or read from a table
+ * @param epoch whether it is the epoch of its claim
+ * @param handle the database object that it is or comes from
+ * @param object its {@link Closure}, {@link Thrown} or {@link RowValue}
+ */
+public record Tracked(
+        Set<ClaimId> claims,
+        boolean exact,
+        boolean epoch,
+        Constant constant,
+        Handle handle,
+        @Nullable Object object,
+        Optional<Identity> identity,
+        Set<Label> taints) {
+
+    /** Passes to all that is computed from a value. */
+    public interface Label {}
+
+    public enum Taint implements Label {
+        /** It was read from a claim table, and may belong to a job that the worker has not claimed. */
+        CANDIDATE,
+        /** It comes from the latest claim, which was made inside a longer transaction. */
+        UNCOMMITTED
+    }
+
+    public static final Tracked UNKNOWN =
+            new Tracked(Set.of(), false, false, Constant.UNKNOWN, Handle.NONE, null, Optional.empty(), Set.of());
+    public static final Tracked INPUT = UNKNOWN.asExact(true);
+
+    /**
+     * Ties a value to the database.
+     *
+     * @param connection the connection on which it runs statements, unless it looks that up for each of them
+     * @param context the connection of the persistence context that has loaded it
+     * @param prepared the statements that it runs when it is executed
+     */
+    public record Handle(ConnectionId connection, ConnectionId context, Set<Site> prepared) {
+
+        public static final Handle NONE = new Handle(ConnectionId.NONE, ConnectionId.NONE, Set.of());
+
+        Handle join(Handle other) {
+            return new Handle(
+                    connection.join(other.connection),
+                    context.join(other.context),
+                    ClaimId.union(prepared, other.prepared));
+        }
+
+        public Handle onlyContext() {
+            return new Handle(ConnectionId.NONE, context, Set.of());
+        }
+    }
+
+    public static Tracked of(Constant constant) {
+        return INPUT.is(constant);
+    }
+
+    public static Tracked on(ConnectionId connection) {
+        return INPUT.with(new Handle(connection, ConnectionId.NONE, Set.of()));
+    }
+
+    /** Returns a value that is computed from others. */
+    public static Tracked from(Collection<Tracked> operands) {
+        Set<ClaimId> claims = Set.of();
+        Set<Label> taints = Set.of();
+        for (Tracked each : operands) {
+            claims = ClaimId.union(each.claims, claims);
+            taints = ClaimId.union(each.taints, taints);
+        }
+        return UNKNOWN.with(claims).tainted(taints);
+    }
+
+    public Tracked is(Constant other) {
+        return new Tracked(claims, exact, epoch, other, handle, object, identity, taints);
+    }
+
+    public Tracked with(Set<ClaimId> others) {
+        return new Tracked(others, exact, epoch, constant, handle, object, identity, taints);
+    }
+
+    public Tracked with(Handle other) {
+        return new Tracked(claims, exact, epoch, constant, other, object, identity, taints);
+    }
+
+    public Tracked asExact(boolean isExact) {
+        return new Tracked(claims, isExact, epoch && isExact, constant, handle, object, identity, taints);
+    }
+
+    public Tracked asEpoch(boolean isEpoch) {
+        return new Tracked(claims, exact, isEpoch, constant, handle, object, identity, taints);
+    }
+
+    public Tracked holding(@Nullable Object other) {
+        return new Tracked(claims, exact, epoch, constant, handle, other, identity, taints);
+    }
+
+    public Tracked ofEarlierJob() {
+        return with(ClaimId.union(claims, Set.of(ClaimId.EARLIER)));
+    }
+
+    public Tracked named(Optional<Identity> other) {
+        return new Tracked(claims, exact, epoch, constant, handle, object, other, taints);
+    }
+
+    public Tracked tainted(Set<Label> more) {
+        return new Tracked(claims, exact, epoch, constant, handle, object, identity, ClaimId.union(taints, more));
+    }
+
+    public Tracked without(Label taint) {
+        return new Tracked(
+                claims, exact, epoch, constant, handle, object, identity, ClaimId.without(taints, Set.of(taint)));
+    }
+
+    public Tracked asCandidate(boolean isCandidate) {
+        return isCandidate ? tainted(Set.of(Taint.CANDIDATE)) : this;
+    }
+
+    public boolean has(Label taint) {
+        return taints.contains(taint);
+    }
+
+    public ConnectionId connection() {
+        return handle.connection();
+    }
+
+    public Optional<Closure> closure() {
+        return object instanceof Closure closure ? Optional.of(closure) : Optional.empty();
+    }
+
+    public Optional<Thrown> thrown() {
+        return object instanceof Thrown thrown ? Optional.of(thrown) : Optional.empty();
+    }
+
+    /** Returns the one claim that it belongs to. */
+    public Optional<ClaimId> claim() {
+        return claims.stream().findFirst().filter(only -> claims.size() == 1 && !only.many());
+    }
+
+    /** Whether it is not known to be the opposite. */
+    public boolean mayBe(boolean truth) {
+        return !constant.equals(Constant.of(!truth));
+    }
+
+    public Tracked join(Tracked other) {
+        if (equals(other)) {
+            return this;
+        }
+        // Nothing can be done with null, so a variable that starts as null is what it is given later.
+        if (constant.equals(Constant.NULL) != other.constant.equals(Constant.NULL)) {
+            Tracked given = constant.equals(Constant.NULL) ? other : this;
+            return given.holding(
+                            given.object instanceof RowValue.Column || given.object instanceof RowValue.OneOf
+                                    ? null
+                                    : given.object)
+                    .with(ClaimId.union(claims, other.claims))
+                    .is(Constant.UNKNOWN);
+        }
+        return new Tracked(
+                ClaimId.union(claims, other.claims),
+                exact && other.exact,
+                epoch && other.epoch,
+                constant.join(other.constant),
+                handle.join(other.handle),
+                joinedObject(other),
+                identity.equals(other.identity) ? identity : Optional.empty(),
+                ClaimId.union(taints, other.taints));
+    }
+
+    private @Nullable Object joinedObject(Tracked other) {
+        if (!choices().isEmpty()
+                && !other.choices().isEmpty()
+                && !constant.join(other.constant).isKnown()) {
+            return new RowValue.OneOf(ClaimId.union(choices(), other.choices()));
+        } else if (constant.equals(Constant.NO_ROWS) != other.constant.equals(Constant.NO_ROWS)
+                && (constant.equals(Constant.NO_ROWS) ? other : this).object instanceof RowValue.Whole row) {
+            return row;
+        }
+        return Objects.equals(object, other.object) ? object : null;
+    }
+
+    private Set<Constant> choices() {
+        if (constant.kind() == Constant.Kind.ENUM || constant.kind() == Constant.Kind.TEXT) {
+            return Set.of(constant);
+        }
+        return object instanceof RowValue.OneOf choice ? choice.constants() : Set.of();
+    }
+}

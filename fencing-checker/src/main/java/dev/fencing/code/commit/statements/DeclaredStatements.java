@@ -1,0 +1,204 @@
+package dev.fencing.code.commit.statements;
+
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.commit.statements.ExecutedSql.Bound;
+import dev.fencing.code.commit.statements.ExecutedSql.Sql;
+import dev.fencing.code.entity.LateLocks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
+import dev.fencing.code.models.orm.LockedQueries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.sql.SqlText;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the statements of the methods that a library implements, such as those of a repository or mapper. */
+public final class DeclaredStatements {
+
+    private record Text(ParsedSql text, SqlUse use) {}
+
+    private final ExecutedSql sql;
+    private final DeclaredSql declaredSql;
+    private final ProgramIndex module;
+    private final CallGraph graph;
+    private final Map<Member, List<Sql>> known = new HashMap<>();
+
+    DeclaredStatements(ExecutedSql sql, DeclaredSql declaredSql) {
+        this.sql = sql;
+        this.declaredSql = declaredSql;
+        this.module = declaredSql.module();
+        this.graph = CallGraph.of(module);
+    }
+
+    /** Whether a library implements a method, by its annotations, its name or a mapper file. */
+    public boolean isDeclaration(Member method) {
+        return !method.hasBody()
+                && (!of(method).isEmpty() || isRepository(method.className()) || isMapper(method.className()));
+    }
+
+    /** Whether such a method takes its connection from Spring, rather than from a handle. */
+    public boolean joinsThread(Member method) {
+        return isRepository(method.className()) || isMapped(method);
+    }
+
+    private boolean isMapped(Member method) {
+        return isMapper(method.className())
+                || declaredSql
+                        .mapperSql()
+                        .containsKey(method.className() + "." + method.method().name())
+                || annotations(method).anyMatch(StatementApis::isOfMapper);
+    }
+
+    public boolean isRepository(String type) {
+        List<String> types = module.withSupertypes(type);
+        return types.stream().anyMatch(StatementApis::isRepository)
+                && types.stream().noneMatch(DataSources::isReactive);
+    }
+
+    public boolean isMapper(String type) {
+        return module.signature(type)
+                .filter(new MapperInterfaces(module)::isMapper)
+                .isPresent();
+    }
+
+    /** Returns the statements of a method that a library implements; none if it generates them. */
+    public List<Sql> of(Member method) {
+        return known.computeIfAbsent(
+                method,
+                key -> Budget.separately(() -> declared(method)).orElse(List.of(new Sql(StatementRole.UNKNOWN))));
+    }
+
+    private List<Sql> declared(Member method) {
+        if (annotations(method).anyMatch(StatementApis::callsProcedure)) {
+            return List.of(new Sql(StatementRole.UNKNOWN));
+        }
+        boolean isLocked = LockedQueries.isLocked(method);
+        boolean isCached = isUnreliable(method);
+        List<Text> texts = new ArrayList<>(texts(method));
+        if (texts.isEmpty() && isLocked) {
+            LockedQueries.derived(module, method)
+                    .ifPresent(query -> texts(declaredSql.bound(method, SqlText.of(query), Language.ENTITIES))
+                            .forEach(texts::add));
+        }
+        return texts.stream()
+                .map(each -> {
+                    StatementRole written = sql.role(each.text(), each.use(), isLocked);
+                    StatementRole role = isLocked && each.use().language() == Language.ENTITIES
+                            ? new LateLocks(graph).inMethod(written, method)
+                            : written;
+                    return new Sql(
+                            isCached && role.output().hasRows()
+                                    ? role.withoutCheck(
+                                            Optional.of(
+                                                    "may be answered from the mapper's cache, is not declared as a query, or has a text that is not known"))
+                                    : role,
+                            Operation.Outcome.COUNT,
+                            (parameter, call, state) -> each.use()
+                                    .bound(parameter.name(), parameter.ordinal(), Placeholders.in(each.text()))
+                                    .flatMap(bound -> argument(method, parameter, bound, call)),
+                            role.output().hasRows() && isMapped(method));
+                })
+                .toList();
+    }
+
+    private List<Text> texts(Member method) {
+        return declaredSql.uses(module.methods().callee(method)).stream()
+                .flatMap(this::texts)
+                .toList();
+    }
+
+    private Stream<Text> texts(SqlUse use) {
+        return declaredSql.texts(use).map(text -> new Text(text, use));
+    }
+
+    private boolean isUnreliable(Member method) {
+        return !Collections.disjoint(
+                        declaredSql.unreliable(),
+                        List.of(
+                                method.className(),
+                                method.className() + "." + method.method().name()))
+                || (Names.hasAnnotation(method.in().type().annotations(), StatementApis::cachesQueries)
+                        && method.method().annotations().stream()
+                                .noneMatch(each ->
+                                        Attribute.constants(each, "flushCache").contains("TRUE")));
+    }
+
+    /** Returns the only text of a method that a library implements, if that is a query in SQL and always runs. */
+    public Optional<ParsedSql> query(Member method) {
+        List<Text> texts = texts(method);
+        return texts.stream()
+                .filter(each ->
+                        texts.size() == 1 && each.use().language() != Language.ENTITIES && !isUnreliable(method))
+                .map(Text::text)
+                .filter(text -> text.writes().isEmpty())
+                .findFirst();
+    }
+
+    /** A parameter of a method, or one property of it. */
+    public record Argument(int position, Optional<String> property) {}
+
+    /** Returns what such a method binds to a parameter of its statement. */
+    public Optional<Argument> operand(Member method, String name, int ordinal) {
+        List<Parameter> parameters = method.method().parameters();
+        String[] path = name.replaceFirst("\\($", "").split("\\.", -1);
+        return texts(method).stream()
+                .findFirst()
+                .flatMap(each -> each.use().bound(name, ordinal, Placeholders.in(each.text())))
+                .map(bound -> parameters.stream().map(Parameter::span).toList().indexOf(bound.at()))
+                .filter(position -> position >= 0)
+                .flatMap(position -> {
+                    String type = module.qualified(parameters.get(position).type(), method.in());
+                    return Containers.isValue(type)
+                            ? Optional.of(new Argument(position, Optional.empty()))
+                            : Optional.of(path[path.length - 1])
+                                    .filter(property -> path.length <= 2
+                                            && module.field(type, property).isPresent()
+                                            && (path.length == 1
+                                                    || module.field(type, path[0])
+                                                            .isEmpty()))
+                                    .map(property -> new Argument(position, Optional.of(property)));
+                });
+    }
+
+    private Optional<Bound> argument(Member method, StatementRole.Bind bind, SqlUse.Bound bound, Invocation call) {
+        Span parameter = bound.at();
+        List<Span> all =
+                method.method().parameters().stream().map(Parameter::span).toList();
+        int position = all.indexOf(parameter);
+        return position >= 0
+                        && position == all.lastIndexOf(parameter)
+                        && position < call.arguments().size()
+                ? Optional.of(sql.bound(
+                        call.arguments().get(position),
+                        module.qualified(
+                                method.method().parameters().get(position).type(), method.in()),
+                        bind,
+                        bound))
+                : Optional.empty();
+    }
+
+    private Stream<String> annotations(Member method) {
+        return method.method().annotations().stream().map(each -> module.qualified(each.type(), method.in()));
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Finds the SQL that a call sends, and the operands that are bound to it. Start at {@code ExecutedSql}.
+ */
+@NullMarked
+package dev.fencing.code.commit.statements;
+
+import org.jspecify.annotations.NullMarked;
