@@ -1,8 +1,8 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.goals.HeldRows;
 import dev.fencing.code.commit.RowStatement;
+import dev.fencing.code.commit.goals.HeldRows;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;

@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.claimcheck;
 
-import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.fencing.code.commit.claimcheck;
 
-import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Span;
 import java.util.ArrayList;

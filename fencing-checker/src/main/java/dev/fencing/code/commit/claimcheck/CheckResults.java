@@ -1,13 +1,13 @@
 package dev.fencing.code.commit.claimcheck;
 
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Thrown;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.summary.NoRow;
@@ -19,6 +19,12 @@ import java.util.List;
 /**
  * Gives the value that a claim check returns when it has, or has not, found its row. An unknown value is always sound,
  * because the path without the row then passes every test.
+ *
+ * <pre>{@code
+ * if (jobs.complete(job) == 0) return;   // the count is 0 on the path without the row, so that path leaves
+ * }</pre>
+ *
+ * <p>A known value is given only where {@link NoRow} describes the library's result.
  */
 public record CheckResults(TransactionModel model) {
 

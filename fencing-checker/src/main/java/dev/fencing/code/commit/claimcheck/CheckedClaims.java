@@ -1,15 +1,15 @@
 package dev.fencing.code.commit.claimcheck;
 
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.ClaimTable;
 import java.util.HashSet;
@@ -20,7 +20,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Decides which claims a statement checks, from the values that are bound to it. */
+/**
+ * Decides which claims a statement checks, from the values that are bound to it.
+ *
+ * <pre>{@code
+ * jobs.complete(job.id(), job.epoch());       // checks the claim of job
+ * jobs.complete(job.id(), job.epoch() + 1);   // checks none
+ * }</pre>
+ *
+ * <p>A row that has the claim's key and epoch has not been claimed since, and the statement's lock keeps it so until
+ * the transaction ends. That holds only for the unchanged epoch of exactly one claim, with the key of the same claim.
+ * Any other statement checks nothing, so the writes beside it stay unproved.
+ */
 public record CheckedClaims(
         TransactionModel model, BuiltObjects built, ClaimKeys keys, FlawListener flaws, boolean countsClaims) {
 
@@ -43,7 +54,7 @@ public record CheckedClaims(
         }
         StatementRole.Check check = sql.role().check().get();
         Tracked epoch = valueOf(sql, check.epoch(), call, state);
-        if (epoch.claim().isEmpty() || !epoch.exact() || !epoch.epoch()) {
+        if (!isEpochOfOneClaim(epoch)) {
             flaws.flaw(Gap.otherEpoch(call.frame().member()));
             return Set.of();
         }
@@ -73,7 +84,7 @@ public record CheckedClaims(
     public Set<ClaimId> ofRow(ClaimTable table, List<Tracked> values, Tracked epoch) {
         Map<String, Tracked> key = new LinkedHashMap<>();
         values.forEach(each -> key.put(table.keyColumns().get(key.size()), each));
-        return epoch.claim().isPresent() && epoch.exact() && epoch.epoch() ? ofKey(table, key, true, epoch) : Set.of();
+        return isEpochOfOneClaim(epoch) ? ofKey(table, key, true, epoch) : Set.of();
     }
 
     /** Returns the state in which the check of some claims has found its row. */
@@ -88,7 +99,10 @@ public record CheckedClaims(
             Tracked key = each.getValue();
             claims.addAll(keys.rowsOf(key));
             boolean isKey = keys.isKey(new ClaimKeys.Column(each.getKey(), table.hasTicket()), key, epoch);
-            if (isWhole && !(isKey && claims.containsAll(key.claims()) && (key.exact() || !table.hasTicket()))) {
+            boolean isOfOtherJob = !claims.containsAll(key.claims());
+            // Any row of a batch has its ticket, so a computed key may find another one.
+            boolean mayBeOtherRow = table.hasTicket() && !key.exact();
+            if (isWhole && (!isKey || isOfOtherJob || mayBeOtherRow)) {
                 return Set.of();
             }
         }
@@ -112,5 +126,9 @@ public record CheckedClaims(
     private Set<ClaimId> flawed(Invocation call, String why) {
         flaws.flaw(Gap.flawedCheck(call.frame().member(), why));
         return Set.of();
+    }
+
+    private static boolean isEpochOfOneClaim(Tracked value) {
+        return value.claim().isPresent() && value.exact() && value.epoch();
     }
 }

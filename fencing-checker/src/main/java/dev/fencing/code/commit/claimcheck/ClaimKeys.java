@@ -1,12 +1,12 @@
 package dev.fencing.code.commit.claimcheck;
 
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.StaticType;
 import java.util.HashMap;
@@ -21,6 +21,16 @@ import java.util.stream.Collectors;
  * Decides whether a check is given the key of the claim whose epoch it compares. Two jobs can have the same epoch, so
  * with another key a stale worker can pass. A ticket finds no row of another claim, but it can be that of a whole
  * batch. Each row of such a batch then counts as a claim of its own.
+ *
+ * <pre>{@code
+ * jobs.complete(job.id(), job.epoch());     // one claim
+ * jobs.complete(other.id(), job.epoch());   // may find a row that this worker never had
+ * }</pre>
+ *
+ * <p>Beside a counted epoch, a key is accepted if the claim was made with it, or if it comes from the object that has
+ * the epoch. Two parameters become a {@link Pairing}, which every caller must show in turn. Two things are assumed:
+ * that a fixed name is that of the claimed lock, and that a part of the claim's object is its key unless
+ * {@code KeyFields} knows another.
  */
 public final class ClaimKeys {
 

@@ -1,6 +1,7 @@
 package dev.fencing.code.commit.claimcheck;
 
 import dev.fencing.code.commit.Gap;
+
 /** Learns of code that looks like a claim check and is none. That explains a failed proof, and never decides one. */
 public interface FlawListener {
 

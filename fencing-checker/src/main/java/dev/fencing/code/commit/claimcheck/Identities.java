@@ -1,14 +1,14 @@
 package dev.fencing.code.commit.claimcheck;
 
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
@@ -20,7 +20,17 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import java.util.Optional;
 
-/** Gives the values of one run their {@linkplain Identity identities}. */
+/**
+ * Gives the values of one run their {@linkplain Identity identities}.
+ *
+ * <pre>{@code
+ * long id = job.id();   // has the name of job, followed by its field
+ * job = jobs.next();    // a new name, of which id is no part
+ * }</pre>
+ *
+ * <p>A name is made from the place that gave a value. When that place runs again, as in a loop, the older values lose
+ * their names. So values from two rounds are never taken for the same.
+ */
 public final class Identities {
 
     private final TransactionModel model;

@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.claimcheck;
 
+import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.ClaimId;
 import java.util.List;
 import java.util.Set;
 

@@ -1,12 +1,12 @@
 package dev.fencing.code.commit.claimcheck;
 
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.check.StatementRole;
 import java.util.Collections;
@@ -19,6 +19,13 @@ import java.util.stream.Stream;
 /**
  * Treats a claim that has found its row as a check of that new claim, until its transaction ends. It must be the first
  * claim of its worker, because it fences nothing that was computed under an earlier one.
+ *
+ * <pre>{@code
+ * Job job = jobs.claim();   // in one transaction,
+ * invoices.insert(job);     // so this needs no further check
+ * }</pre>
+ *
+ * <p>The claim has locked the job's row, so nobody can take the job before the write has committed.
  */
 public final class OwnClaims {
 
@@ -41,20 +48,22 @@ public final class OwnClaims {
      * Whether a statement is such a claim. Other rules report it if it is wrong, or if its method returns other rows.
      */
     public boolean isClaim(Sent statement, State state) {
-
-        Invocation call = statement.call();
-        return countsClaims
-                && state.on(statement.connection()).isPresent()
-                && statement.texts().size() == 1
+        if (!countsClaims || state.on(statement.connection()).isEmpty()) {
+            return false;
+        }
+        boolean grantsClaim = statement.texts().size() == 1
                 && statement
                         .texts()
                         .get(0)
                         .role()
                         .rowWrite()
                         .filter(StatementRole.RowWrite::grants)
-                        .isPresent()
-                && stack.belongsToClaim(call)
-                && model.claimMethods().isFirstClaim(stack.first())
+                        .isPresent();
+        return grantsClaim && statement.belongsToClaim() && hasNoEarlierClaim();
+    }
+
+    private boolean hasNoEarlierClaim() {
+        return model.claimMethods().isFirstClaim(stack.first())
                 && stack.active().stream().allMatch(model.claimMethods()::hasOneClaim);
     }
 

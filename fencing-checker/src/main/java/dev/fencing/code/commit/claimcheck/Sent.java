@@ -1,11 +1,11 @@
 package dev.fencing.code.commit.claimcheck;
 
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.rule.check.StatementRole;
 import java.util.List;
 

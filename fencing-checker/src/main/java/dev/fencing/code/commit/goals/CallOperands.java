@@ -1,13 +1,13 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.claimcheck.PairingListener;
 import dev.fencing.code.commit.interpreter.OperandGoal;
 import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.claimcheck.PairingListener;
-import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
@@ -21,6 +21,14 @@ import java.util.function.Function;
 /**
  * Finds the calls of a method whose operands may belong to several jobs. At all others, what the callee has proved for
  * one job stays true. This run does not enter the callees' transactions, so it is cheap even for a long caller.
+ *
+ * <pre>{@code
+ * billing.bill(job, job.amount());     // one job
+ * billing.bill(job, other.amount());   // the check in bill says nothing about other
+ * }</pre>
+ *
+ * <p>A call that the run has not met counts as mixing, and so does every call after a limit. The proof of the write is
+ * then repeated from this method.
  */
 final class CallOperands implements OperandGoal, PairingListener {
 

@@ -1,14 +1,14 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.interpreter.Prover;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.paths.Paths;
@@ -37,6 +37,18 @@ import org.jspecify.annotations.Nullable;
  * Proves that a write to a {@code Fence.TRANSACTION} table commits only together with a successful check of its own
  * job's claim. Each method on the way to the write gets a try, from the write upwards. Once one has succeeded, its
  * callers are only asked whether they mix the values of several claims.
+ *
+ * <pre>{@code
+ * tx.executeWithoutResult(status -> {
+ *     if (jobs.complete(job.id(), job.epoch()) == 0) return;
+ *     invoices.insert(job.id());
+ * });
+ * }</pre>
+ *
+ * <p>A successful check locks the job's row until the transaction ends, so no other worker can claim the job between
+ * the check and the commit. A proof assumes nothing about its caller's transaction, and so holds for every caller. The
+ * writes to be proved come from the call graph: one that the {@link WriteProof} has not met, or that lies past a limit,
+ * counts as unproved.
  */
 public final class CheckedWrites implements Paths.ClaimChecks {
 
@@ -47,6 +59,8 @@ public final class CheckedWrites implements Paths.ClaimChecks {
      */
     public record Mismatch(Span root, Member member, Span at, TableName table, Optional<Gap> limit) {}
 
+    private record Question(Member member, Span code, FencedTable table, boolean mayProve) {}
+
     private final Prover prover;
     private final TransactionModel model;
     private final boolean isNeeded;
@@ -54,7 +68,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private final Predicate<Member> reachesWrite;
     private final Map<Member, WriteProof> proofs = new HashMap<>();
     private final Map<Member, CallOperands> operands = new HashMap<>();
-    private final Map<List<Object>, Reach.Check> verdicts = new HashMap<>();
+    private final Map<Question, Reach.Check> verdicts = new HashMap<>();
     private final Supplier<Stream<Member>> compiled;
     private @Nullable Boolean hasCheckInWrite;
 
@@ -92,7 +106,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         boolean mayProve =
                 (model.has(member, Effect.CHECKS) || model.claimMethods().areReachedFrom(member))
                         && (reach.check() == Reach.Check.PROVED || addsTransaction(member));
-        return verdicts.computeIfAbsent(List.of(member, code.span(), reach.table(), mayProve), key -> {
+        return verdicts.computeIfAbsent(new Question(member, code.span(), reach.table(), mayProve), key -> {
             List<Site> unproved = mayProve ? unproved(member, code, reach.table()) : null;
             if (unproved != null && unproved.isEmpty()) {
                 return Reach.Check.PROVED;

@@ -1,29 +1,29 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.rows.ComparisonListener;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.rows.ComparisonJudge;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.interpreter.Goal;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.RowStatement;
+import dev.fencing.code.commit.claimcheck.CallStack;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.interpreter.ClaimResultListener;
+import dev.fencing.code.commit.interpreter.Goal;
+import dev.fencing.code.commit.interpreter.Prover;
 import dev.fencing.code.commit.interpreter.SkippedCallListener;
 import dev.fencing.code.commit.interpreter.StatementListener;
-import dev.fencing.code.commit.rows.RowListener;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.interpreter.ClaimResultListener;
-import dev.fencing.code.commit.rows.RowSource;
-import dev.fencing.code.commit.program.KeyFields;
-import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.KeyFields;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.rows.ComparisonJudge;
+import dev.fencing.code.commit.rows.ComparisonListener;
+import dev.fencing.code.commit.rows.RowListener;
+import dev.fencing.code.commit.rows.RowSource;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -43,7 +43,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** X */
+/**
+ * Finds the claim checks in Java below one method, for {@link JavaChecks}.
+ *
+ * <pre>{@code
+ * if (job.epoch != claim.epoch()) return;      // listed, if claim is a parameter or comes from a claim method
+ * if (job.epoch != jobs.epochOf(id)) return;   // a stale worker passes too
+ * }</pre>
+ *
+ * <p>The rules follow an epoch only from those two origins. So a comparison counts only if it has one of them on every
+ * path, and if the search has finished.
+ */
 final class ComparisonSearch
         implements Goal,
                 RowListener,

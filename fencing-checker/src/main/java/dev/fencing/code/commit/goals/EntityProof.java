@@ -1,17 +1,17 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.rows.EntityListener;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.rows.RowMapping;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.rows.RowSource;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.claimcheck.FlawListener;
-import dev.fencing.code.commit.rows.ClaimedRows;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.rows.ClaimedRows;
+import dev.fencing.code.commit.rows.EntityListener;
+import dev.fencing.code.commit.rows.RowMapping;
+import dev.fencing.code.commit.rows.RowSource;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -31,7 +31,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the changes that one method makes to locked entities into {@link RowStatement}s. */
+/**
+ * Turns the changes that one method makes to locked entities into {@link RowStatement}s.
+ *
+ * <pre>{@code
+ * Job job = jobs.lock(id);
+ * if (job.status == READY) job.epoch++;   // UPDATE … SET epoch = epoch + 1 WHERE id = ? AND status = 'READY'
+ * }</pre>
+ *
+ * <p>Under the lock, the row still has the tested values when the change commits, so the statement has the same effect.
+ * Each path gives a statement, and the rules for SQL must accept them all. An attribute whose change the run has not
+ * seen gets an unknown value.
+ */
 final class EntityProof extends RowProof implements EntityListener, FlawListener {
     private record Written(RowSource source, LockedRow row) {
         RowStatement.Role role() {

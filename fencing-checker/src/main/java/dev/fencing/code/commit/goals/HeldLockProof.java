@@ -1,16 +1,16 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.interpreter.SiteExecution;
 import dev.fencing.code.commit.interpreter.SiteGoal;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Mark;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.State;
 import dev.fencing.code.paths.Pools;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
@@ -22,7 +22,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** X */
+/**
+ * Shows, in one run, that a second statement is sent under the locks of a first.
+ *
+ * <pre>{@code
+ * long id = selectReadyForUpdate(connection);
+ * connection.commit();
+ * take(connection, id);   // the lock has ended
+ * }</pre>
+ *
+ * <p>The lock is followed like a checked claim, so anything that may end the transaction releases it. On every path
+ * that has sent the first statement, the second must find it held on the same connection.
+ */
 final class HeldLockProof implements SiteGoal {
 
     private static final String FIRST = "first";

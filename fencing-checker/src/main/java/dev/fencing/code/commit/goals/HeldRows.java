@@ -1,15 +1,15 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.RowGaps;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.RowStatement;
+import dev.fencing.code.commit.claimcheck.CallStack;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
@@ -36,6 +36,15 @@ import java.util.stream.Stream;
 /**
  * Answers the rules for claim tables: does some code change the row that its transaction holds? A method that does not
  * show this itself is asked again from each of its callers.
+ *
+ * <pre>{@code
+ * if (jobs.renew(job.id(), job.epoch()) == 0) return;
+ * jobs.setResult(job.id(), result);   // needs no epoch of its own
+ * }</pre>
+ *
+ * <p>The check has locked that row, so its epoch cannot change before the second statement commits. Every way to the
+ * code needs such a proof. The search therefore fails when it reaches an entry point, or a method that may have an
+ * unseen caller.
  */
 public final class HeldRows {
 
@@ -53,10 +62,12 @@ public final class HeldRows {
 
     private record Assumption(Member method, Set<ClaimKeys.Pairing> pairings) {}
 
+    private record Question(Member member, Set<Span> calls, boolean needsRow) {}
+
     private final Prover prover;
     private final TransactionModel model;
     private final Map<Assumption, Boolean> passed = new HashMap<>();
-    private final Map<List<Object>, RowLock> statements = new HashMap<>();
+    private final Map<Question, RowLock> statements = new HashMap<>();
     private final Map<Member, Map<Span, Outcome<RowStatement>>> entities = new HashMap<>();
 
     HeldRows(Prover prover) {
@@ -120,7 +131,7 @@ public final class HeldRows {
     }
 
     private RowLock prove(Member member, Set<Span> calls, boolean needsRow) {
-        List<Object> key = List.of(member, calls, needsRow);
+        Question key = new Question(member, calls, needsRow);
         // A question that comes up again while it is being answered proves nothing.
         if (statements.putIfAbsent(key, RowLock.NONE) == null) {
             Set<Member> chain = chainOf(member);
@@ -202,10 +213,7 @@ public final class HeldRows {
                 continue;
             }
             gaps.putIfAbsent(next.hasBody() && model.mayBegin(next), gap.orElse(Gap.NO_CHECK));
-            if (links.to(next).isEmpty()
-                    || !links.to(next).stream().map(Links.Link::caller).allMatch(chain::contains)
-                    || EntryPoints.of(model.graph()).mayHaveUnseenCaller(next)
-                    || (next.hasBody() && EntryPoints.of(model.graph()).of(next).isPresent())) {
+            if (!areAllCallersKnown(next, chain)) {
                 all.clear();
                 break;
             }
@@ -217,25 +225,40 @@ public final class HeldRows {
                         .filter(any -> all.isEmpty()));
     }
 
+    /** Whether the proof can be left to the callers of a method, because nothing else runs it. */
+    private boolean areAllCallersKnown(Member method, Set<Member> chain) {
+        List<Member> callers =
+                model.links().to(method).stream().map(Links.Link::caller).toList();
+        if (callers.isEmpty() || !chain.containsAll(callers)) {
+            return false;
+        }
+        EntryPoints entries = EntryPoints.of(model.graph());
+        return !entries.mayHaveUnseenCaller(method)
+                && (!method.hasBody() || entries.of(method).isEmpty());
+    }
+
     /** Whether a method shows no more than its callee, to which it only passes its own parameters. */
     private boolean onlyForwards(Member method) {
         TypedBody body = model.graph().body(method);
         List<Expression.Call> calls = body.syntax().calls();
-        return calls.size() == 1
-                && !model.mayBegin(method)
-                && !model.claims(method)
-                && calls.get(0).arguments().stream()
-                        .allMatch(each -> model.graph().parameter(new Mention(method, each)) >= 0)
-                && body.targets(calls.get(0)).stream()
-                        .allMatch(each -> each.hasBody()
-                                && model.spring().passage(each) != Passage.UNKNOWN
-                                && model.links().to(each).size() == 1
-                                && model.callee(each)
-                                        .epochs()
-                                        .equals(model.callee(method).epochs())
-                                && model.callee(each)
-                                        .parameterTypes()
-                                        .equals(model.callee(method).parameterTypes()));
+        if (calls.size() != 1 || model.mayBegin(method) || model.claims(method)) {
+            return false;
+        }
+        boolean passesParameters = calls.get(0).arguments().stream()
+                .allMatch(each -> model.graph().parameter(new Mention(method, each)) >= 0);
+        return passesParameters && body.targets(calls.get(0)).stream().allMatch(each -> startsLike(each, method));
+    }
+
+    /** Whether a run of a callee starts with all that a run of its only caller would know there. */
+    private boolean startsLike(Member callee, Member caller) {
+        boolean hasOneKnownCall = callee.hasBody()
+                && model.spring().passage(callee) != Passage.UNKNOWN
+                && model.links().to(callee).size() == 1;
+        return hasOneKnownCall
+                && model.callee(callee).epochs().equals(model.callee(caller).epochs())
+                && model.callee(callee)
+                        .parameterTypes()
+                        .equals(model.callee(caller).parameterTypes());
     }
 
     /** Whether each caller passes the key and the epoch of one claim, as the proof of a method has assumed. */

@@ -1,18 +1,18 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.rows.ComparisonJudge;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.rows.RowSource;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.commit.RowStatement;
+import dev.fencing.code.commit.claimcheck.CallStack;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.rows.ComparisonJudge;
+import dev.fencing.code.commit.rows.RowSource;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Span;
 import java.util.LinkedHashMap;
@@ -25,6 +25,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lists the claim checks that compare an epoch in Java, for each method that begins a transaction with one. The rules
  * judge their conditions and the origins of their epochs, so a proof may rely only on those that are listed here.
+ *
+ * <pre>{@code
+ * Job job = jobs.lock(claim.id());
+ * if (job.epoch != claim.epoch()) return;   // SELECT 1 … WHERE id = ? AND epoch = :epoch FOR UPDATE
+ * }</pre>
+ *
+ * <p>A comparison that the {@link ComparisonSearch} has missed is therefore no check, and the writes behind it are
+ * reported.
  */
 public final class JavaChecks implements ComparisonJudge {
 
@@ -94,12 +102,11 @@ public final class JavaChecks implements ComparisonJudge {
     }
 
     private boolean mayHaveCheck(Member member) {
-        return member.hasBody()
-                && !member.isCompiled()
-                && !model.claims(member)
-                && (model.claimMethods().isGivenClaim(member)
-                        || model.claimMethods().areReachedFrom(member))
-                && model.mayBegin(member)
-                && model.has(member, Effect.LOCKS_KEY);
+        if (!member.hasBody() || member.isCompiled() || model.claims(member)) {
+            return false;
+        }
+        boolean hasClaim = model.claimMethods().isGivenClaim(member)
+                || model.claimMethods().areReachedFrom(member);
+        return hasClaim && model.mayBegin(member) && model.has(member, Effect.LOCKS_KEY);
     }
 }

@@ -1,9 +1,9 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.interpreter.Prover;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
@@ -31,17 +31,32 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Proves that a statement runs while the locks of an earlier one are held, as a claim that locks first needs. */
+/**
+ * Proves that a statement runs while the locks of an earlier one are held, as a claim that locks first needs.
+ *
+ * <pre>{@code
+ * long id = jobs.selectReadyForUpdate();
+ * jobs.take(id);   // needs no test of the status, if the row is still locked
+ * }</pre>
+ *
+ * <p>Nobody else can claim a locked row, so the query's condition still holds for the update. A {@link HeldLockProof}
+ * must succeed in the method itself, or on every way to it. This class also answers the other questions of
+ * {@link Locks}.
+ */
 public final class LockProofs implements Locks {
+
+    private record Question(Member member, Span first, Span second, boolean onlySession) {}
+
+    private record Argument(Member member, int position, Optional<String> component, boolean needsLock) {}
 
     private final Prover prover;
     private final TransactionModel model;
-    private final Map<List<Object>, Boolean> answers = new HashMap<>();
+    private final Map<Question, Boolean> answers = new HashMap<>();
 
     /** The methods whose values are being traced. A cycle of calls proves nothing. */
     private final Set<Member> active = new HashSet<>();
 
-    private final Map<List<Object>, Optional<BoundValue>> arguments = new HashMap<>();
+    private final Map<Argument, Optional<BoundValue>> arguments = new HashMap<>();
 
     private final HeldRows rows;
     private final JavaChecks javaChecks;
@@ -81,7 +96,7 @@ public final class LockProofs implements Locks {
     @Override
     public boolean areHeld(Member member, Span first, Span second, boolean onlySession) {
         return answers.computeIfAbsent(
-                List.of(member, first, second, onlySession), key -> prove(member, first, second, onlySession));
+                new Question(member, first, second, onlySession), key -> prove(member, first, second, onlySession));
     }
 
     @Override
@@ -111,7 +126,7 @@ public final class LockProofs implements Locks {
 
     @Override
     public Optional<BoundValue> passedTo(Member member, int position) {
-        List<Object> key = List.of(member, position);
+        Argument key = new Argument(member, position, Optional.empty(), true);
         if (!arguments.containsKey(key)) {
             arguments.put(key, fromAllCallers(member, (values, call) -> locked(values, call, position)));
         }
@@ -120,7 +135,7 @@ public final class LockProofs implements Locks {
 
     @Override
     public Optional<BoundValue.Selected> readByCallers(Member member, int position, Optional<String> component) {
-        List<Object> key = List.of(member, position, component);
+        Argument key = new Argument(member, position, component, false);
         if (!arguments.containsKey(key)) {
             arguments.put(
                     key,

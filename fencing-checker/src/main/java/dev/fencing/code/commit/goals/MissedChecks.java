@@ -1,24 +1,24 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.interpreter.SiteExecution;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.interpreter.Goal;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.claimcheck.GapListener;
-import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.interpreter.StatementListener;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.claimcheck.GapListener;
 import dev.fencing.code.commit.claimcheck.MissListener;
-import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.interpreter.Goal;
+import dev.fencing.code.commit.interpreter.SiteExecution;
+import dev.fencing.code.commit.interpreter.StatementListener;
 import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.StatementRole;
@@ -34,7 +34,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Follows the paths on which a claim check has found no row, to what they return and to the jobs that they enqueue. */
+/**
+ * Follows the paths on which a claim check has found no row, to what they return and to the jobs that they enqueue.
+ *
+ * <pre>{@code
+ * if (jobs.complete(job) == 0) log.warn("lost");
+ * jobs.enqueue(followUp);   // commits on both paths
+ * }</pre>
+ *
+ * <p>The successor enqueues that job too, so it runs twice. A path counts as missed only if the result of its check is
+ * known. So a test that is not understood gives no finding here, and is left to the rules on results.
+ */
 final class MissedChecks implements Goal, MissListener, StatementListener, GapListener {
 
     private static final String BEFORE_CHECK = "before";

@@ -1,21 +1,21 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.rows.ComparisonListener;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.interpreter.ClaimResultListener;
 import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.interpreter.ClaimResultListener;
 import dev.fencing.code.commit.interpreter.Goal;
+import dev.fencing.code.commit.interpreter.StatementListener;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.rows.ComparisonListener;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.commit.interpreter.StatementListener;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Rule;
@@ -28,6 +28,18 @@ import java.util.function.Predicate;
 
 /**
  * Finds the checks that are given the epoch of a claim which has been rolled back. The next claim gets that epoch too.
+ *
+ * <pre>{@code
+ * try {
+ *     tx.executeWithoutResult(status -> work(job[0] = jobs.claim()));
+ * } catch (RuntimeException e) {
+ *     jobs.fail(job[0].id(), job[0].epoch());   // may find the successor's row
+ * }
+ * }</pre>
+ *
+ * <p>Every claim check relies on an epoch being issued once. The result of a claim is marked while its transaction is
+ * open, and the mark passes to all that is computed from it. A check with such a value is reported on each path that
+ * has rolled back.
  */
 final class RolledBackClaims implements Goal, ClaimResultListener, StatementListener, ComparisonListener {
 

@@ -1,18 +1,18 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.claimcheck.GapListener;
+import dev.fencing.code.commit.claimcheck.PairingListener;
 import dev.fencing.code.commit.interpreter.SiteGoal;
 import dev.fencing.code.commit.program.KeyFields;
-import dev.fencing.code.commit.RowGaps;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.rows.RowListener;
-import dev.fencing.code.commit.claimcheck.GapListener;
 import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.claimcheck.PairingListener;
-import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.rows.RowListener;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
@@ -28,6 +28,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one run of a method shows about some code that changes rows of a claim table. Each site has its own {@link Gap}.
+ *
+ * <pre>{@code
+ * Job job = jobs.lock(task.id);
+ * task.id = next;   // from here on, task.id does not name the locked row
+ * }</pre>
+ *
+ * <p>A site is proved only if the run has met it, has entered every call that leads to it, and has seen no assignment
+ * to a field of its key. So code that the run has skipped cannot pass unnoticed.
  */
 abstract class RowProof implements SiteGoal, RowListener, GapListener, PairingListener {
     final TransactionModel model;

@@ -1,14 +1,14 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.interpreter.SiteExecution;
-import dev.fencing.code.commit.rows.Rows;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.interpreter.SiteExecution;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.rows.Rows;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Span;
 import dev.fencing.table.RowLock;
@@ -21,6 +21,13 @@ import java.util.Set;
 /**
  * Proves that a statement commits only together with a claim check and, if it {@code needsRow}, that it selects the
  * checked row by its key.
+ *
+ * <pre>{@code
+ * if (jobs.renew(job.id(), job.epoch()) == 0) return;
+ * jobs.setResult(job.parentId(), result);   // commits with the check, but its row is not held
+ * }</pre>
+ *
+ * <p>The result is the weakest lock of any path and any text of the statement, so it holds whichever of them runs.
  */
 final class StatementProof extends RowProof {
     private final Set<Span> calls;

@@ -1,12 +1,12 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.interpreter.Goal;
-import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.interpreter.Prover;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
@@ -22,7 +22,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the faults of a worker's transactions that concern its claim table, whether or not it writes a fenced one. */
+/**
+ * Finds the faults of a worker's transactions that concern its claim table, whether or not it writes a fenced one.
+ *
+ * <pre>{@code
+ * jobs.complete(job);        // may find no row
+ * jobs.enqueue(followUp);    // which a stale worker then adds too
+ * }</pre>
+ *
+ * <p>{@link MissedChecks} and {@link RolledBackClaims} search for these faults. They only add findings, and a search
+ * that exhausts its budget is a finding too.
+ */
 public final class WorkerFaults {
 
     /**
@@ -114,9 +124,11 @@ public final class WorkerFaults {
                 && !model.effects().hasItself(member, Effect.DATABASE)
                 && calls.stream()
                         .filter(link -> model.has(link.callee(), Effect.ENQUEUES))
-                        .allMatch(link -> model.has(link.callee(), Effect.CHECKS)
-                                && isOfWorker(link.callee())
-                                && !mayBeInTransaction(link.callee()));
+                        .allMatch(link -> isJudgedItself(link.callee()));
+    }
+
+    private boolean isJudgedItself(Member callee) {
+        return model.has(callee, Effect.CHECKS) && isOfWorker(callee) && !mayBeInTransaction(callee);
     }
 
     private Stream<Fault> rolledBack(Member member) {

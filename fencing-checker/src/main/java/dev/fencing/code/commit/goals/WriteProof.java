@@ -1,23 +1,23 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.interpreter.SiteExecution;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.claimcheck.FlawListener;
+import dev.fencing.code.commit.claimcheck.GapListener;
+import dev.fencing.code.commit.claimcheck.PairingListener;
+import dev.fencing.code.commit.interpreter.SiteExecution;
 import dev.fencing.code.commit.interpreter.SiteGoal;
 import dev.fencing.code.commit.interpreter.SkippedCallListener;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.claimcheck.FlawListener;
 import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.claimcheck.GapListener;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.claimcheck.PairingListener;
-import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
@@ -38,7 +38,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** What one run of a method finds out about the writes that it reaches. */
+/**
+ * What one run of a method finds out about the writes that it reaches.
+ *
+ * <pre>{@code
+ * invoices.insert(first.id());                                        // waits for a check of first
+ * if (jobs.complete(second.id(), second.epoch()) == 0) throw lost();  // and is still waiting
+ * }</pre>
+ *
+ * <p>Each write is added to its transaction with all claims from which its values come. It fails if any path may commit
+ * it before all of those have been checked. Outside a known transaction it fails at once, because it may commit by
+ * itself.
+ */
 final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingListener, SkippedCallListener {
 
     final Set<Site> met = new HashSet<>();
@@ -192,12 +203,13 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
 
     private boolean isWholeClaim(Invocation call, int position) {
         Tracked value = call.arguments().get(position);
-        return value.claims().size() == 1
-                && call.arguments().size() == call.call().arguments().size()
-                && (value.exact()
-                        || call.body()
-                                .type(call.call().arguments().get(position))
-                                .isContainer())
+        if (value.claims().size() != 1
+                || call.arguments().size() != call.call().arguments().size()) {
+            return false;
+        }
+        boolean isUnchanged = value.exact()
+                || call.body().type(call.call().arguments().get(position)).isContainer();
+        return isUnchanged
                 && value.closure().isEmpty()
                 && model.targets(call.body(), call.call()).stream().allMatch(target -> {
                     List<Parameter> parameters = target.method().parameters();

@@ -1,5 +1,6 @@
 /**
- * The questions that are put to the interpreter, and the classes that choose from which methods to ask them. The checks start at {@code TransactionProofs} and {@code CheckedWrites}.
+ * The questions that are put to the interpreter, and the classes that choose from which methods to ask them. The checks
+ * start at {@code TransactionProofs} and {@code CheckedWrites}.
  */
 @NullMarked
 package dev.fencing.code.commit.goals;

@@ -1,17 +1,17 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.spring.ProxyAdvice;
+import dev.fencing.code.commit.spring.TransactionRules;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.spring.ProxyAdvice;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.spring.TransactionRules;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Propagation;
@@ -26,7 +26,17 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
-/** Runs code in the transactions of Spring, jOOQ and Jdbi, and behind the other advice of a proxy. */
+/**
+ * Runs code in the transactions of Spring, jOOQ and Jdbi, and behind the other advice of a proxy.
+ *
+ * <pre>{@code
+ * billing.bill(job);   // passes the proxy, so its transaction begins and ends here
+ * this.bill(job);      // begins none
+ * }</pre>
+ *
+ * <p>A transaction is begun only if its proxy, propagation and manager are known. It rolls back only on an exception
+ * that is certain to do so, and every other way out counts as a commit. So a doubt can only make a write fail.
+ */
 record Boundaries(Interpreter run) {
 
     /** The code inside a boundary. {@code self} is the object on which it runs. */

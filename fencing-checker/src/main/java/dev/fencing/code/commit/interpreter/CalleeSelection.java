@@ -1,11 +1,11 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
@@ -14,7 +14,19 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
 
-/** X */
+/**
+ * Decides whether a run enters a callee, counts it as one statement, or skips it.
+ *
+ * <pre>{@code
+ * requireOne(jobs.complete(job));   // entered, because it may test the result
+ * audit.record("billed");           // one statement, which may fail
+ * format(job.amount());             // skipped: it may throw, and its result depends on job
+ * }</pre>
+ *
+ * <p>A callee that is not entered checks no claim, so skipping it adds no evidence. It could still end a transaction.
+ * So inside one, each callee that uses the database is entered, unless its {@link Effect}s show that it only sends
+ * statements.
+ */
 record CalleeSelection(Interpreter run) {
 
     boolean isFollowed(Invocation invocation, Member target, State state) {
@@ -26,12 +38,15 @@ record CalleeSelection(Interpreter run) {
      * Whether a callee can count as one statement. While a write waits for its check, the exact exceptions matter too.
      */
     boolean onlySends(Invocation invocation, Member target, State state) {
-        return !matters(invocation, target, state)
-                && state.transactions().values().stream()
-                        .flatMap(Transaction::unchecked)
-                        .findAny()
-                        .isEmpty()
-                && !(run.followsRows && run.model.has(target, Effect.LOADS_JOBS))
+        boolean awaitsCheck = state.transactions().values().stream()
+                .flatMap(Transaction::unchecked)
+                .findAny()
+                .isPresent();
+        if (matters(invocation, target, state) || awaitsCheck) {
+            return false;
+        }
+        boolean mayLoadJob = run.followsRows && run.model.has(target, Effect.LOADS_JOBS);
+        return !mayLoadJob
                 && !run.model.has(target, Effect.INTERFERES)
                 && !run.model.effects().runsGivenSql(target);
     }

@@ -1,6 +1,7 @@
 package dev.fencing.code.commit.interpreter;
 
 import dev.fencing.code.commit.state.State;
+
 /** Sees each result of a claim method. */
 public interface ClaimResultListener {
 

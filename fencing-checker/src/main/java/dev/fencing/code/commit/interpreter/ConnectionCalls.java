@@ -1,20 +1,32 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.StatementApis;
 import java.util.Optional;
 import java.util.Set;
 
-/** Evaluates the calls that open and close connections, and that begin and end a transaction by hand. */
+/**
+ * Evaluates the calls that open and close connections, and that begin and end a transaction by hand.
+ *
+ * <pre>{@code
+ * connection.setAutoCommit(false);
+ * if (complete(connection, job) == 0) return;
+ * connection.commit();
+ * insertInvoice(connection, job);   // in the next transaction, which has no check
+ * }</pre>
+ *
+ * <p>A transaction begins only on a connection that is known. A commit counts for all of them, because two objects may
+ * stand for one connection. Closing counts as a commit too.
+ */
 record ConnectionCalls(Interpreter run) {
 
     /** Evaluates a call of a library, if it is one of those. */

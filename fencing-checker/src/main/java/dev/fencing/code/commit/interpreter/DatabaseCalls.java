@@ -1,20 +1,20 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.claimcheck.CheckResults;
 import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.commit.claimcheck.CheckResults;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.StatementApis;
@@ -32,7 +32,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sends statements, and the changes of entities, to the {@link Goal}, each on its connection. */
+/**
+ * Sends statements, and the changes of entities, to the {@link Goal}, each on its connection.
+ *
+ * <pre>{@code
+ * int count = jdbc.update("UPDATE jobs … WHERE id = ? AND epoch = ?", id, epoch);
+ * }</pre>
+ *
+ * <p>A claim check like this has three outcomes: it finds and locks its row, it finds none, or it fails and may lose
+ * all locks. All are followed, and only the first holds the claim. A statement whose connection or time is not known
+ * runs outside every known transaction.
+ */
 record DatabaseCalls(Interpreter run) {
 
     /** The change of an entity is written by the persistence context that has loaded it. */

@@ -1,15 +1,15 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.Closure;
 import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Exits;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.tree.Span;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +20,17 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
-/** X */
+/**
+ * Runs code whose time and thread are not known, such as a listener or a callback that a library keeps.
+ *
+ * <pre>{@code
+ * if (jobs.complete(job) == 0) return;
+ * executor.execute(() -> invoices.insert(job));   // may run after the commit
+ * }</pre>
+ *
+ * <p>Both extremes are assumed. The code gets none of its caller's transactions, so it must check the claim itself. But
+ * it may also run at once, so a commit or a swallowed failure in it ends what the caller has proved.
+ */
 record DetachedCode(Interpreter run) {
 
     /** Runs the closures among some values as code whose time and thread are unknown. */

@@ -1,10 +1,10 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
 import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Span;
@@ -16,6 +16,13 @@ import java.util.Optional;
  * Finds the parameters through which a method that gets a claim by itself may be given the values of another job: the
  * results of an earlier claim, or candidates. Its own claim does not cover those. {@code CallOperands} cannot show
  * this, because the path of a write begins at its claim.
+ *
+ * <pre>{@code
+ * Receipt last = bill(jobs.claim());
+ * claimAndBill(last);   // its check says nothing about the job of last
+ * }</pre>
+ *
+ * <p>Such a parameter gets a claim that no check can cover. So does every parameter if a caller is too long to run.
  */
 final class EarlierValues {
 

@@ -1,19 +1,19 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.state.Identity;
+import dev.fencing.budget.Budget;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Exits;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.KnownValues;
 import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.KnownValues;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -32,7 +32,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Evaluates expressions. Their exceptions go to the frame's exits. */
+/**
+ * Evaluates expressions. Their exceptions go to the frame's exits.
+ *
+ * <pre>{@code
+ * long total = first.amount() + second.amount();   // depends on both claims
+ * boolean lost = count == 0;                       // is known wherever count is
+ * }</pre>
+ *
+ * <p>A result depends on the claims of its operands, and is a constant only if they decide it. An unknown condition
+ * goes both ways, so no real path is left out.
+ */
 record ExpressionInterpreter(Interpreter run) {
 
     List<State.Result> evaluate(Frame frame, Expression code, State state) {
@@ -71,11 +81,12 @@ record ExpressionInterpreter(Interpreter run) {
 
     private boolean isPassedOrKept(Frame frame, Expression closure) {
         Object user = frame.syntax().container(closure).orElse(null);
-        return user instanceof Expression.Call
-                || (user instanceof Expression.Cast cast && isFollowed(frame, cast))
-                || (user instanceof Statement.Local local
-                        && !local.name().isEmpty()
-                        && !frame.syntax().isReassigned(local));
+        if (user instanceof Expression.Cast cast) {
+            return isFollowed(frame, cast);
+        } else if (user instanceof Statement.Local local) {
+            return !local.name().isEmpty() && !frame.syntax().isReassigned(local);
+        }
+        return user instanceof Expression.Call;
     }
 
     /** Evaluates operands in order, and leaves their values in their slots. */

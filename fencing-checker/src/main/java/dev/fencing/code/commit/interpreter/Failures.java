@@ -1,12 +1,12 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.program.LibraryExceptions;
 import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.PlainCalls;
@@ -25,6 +25,14 @@ import java.util.stream.Stream;
 /**
  * Adds the ways in which code that is not followed can throw. A call may throw any unchecked exception, and each
  * checked one that the code around it declares or catches, unless there is evidence that it cannot.
+ *
+ * <pre>{@code
+ * invoices.insert(job);
+ * mail.send(job);   // an IOException skips the check, and Spring commits on it
+ * if (jobs.complete(job) == 0) throw lost();
+ * }</pre>
+ *
+ * <p>An exception that cannot really occur only adds a path on which the proof must hold too.
  */
 record Failures(Interpreter run) {
 
@@ -110,14 +118,19 @@ record Failures(Interpreter run) {
         return body.syntax()
                 .chain(call.call())
                 .flatMap(step -> step instanceof Expression.Call each ? each.arguments().stream() : Stream.empty())
-                .filter(each -> each instanceof Expression.New
-                        || each instanceof Expression.Call
-                        || each instanceof Expression.Cast
-                        || each instanceof Expression.Conditional
-                        || each instanceof Expression.Element
-                        || each instanceof Expression.Switch
-                        || !Trees.nameOf(each).isEmpty())
+                .filter(Failures::mayBeObject)
                 .anyMatch(each -> !Containers.isValue(body.type(each).name()));
+    }
+
+    /** Leaves out literals, operators and closures. */
+    private static boolean mayBeObject(Expression argument) {
+        return argument instanceof Expression.New
+                || argument instanceof Expression.Call
+                || argument instanceof Expression.Cast
+                || argument instanceof Expression.Conditional
+                || argument instanceof Expression.Element
+                || argument instanceof Expression.Switch
+                || !Trees.nameOf(argument).isEmpty();
     }
 
     private List<Thrown> checked(Frame frame, String owner, String method, boolean isKnown, boolean mayRunOwnCode) {
@@ -132,12 +145,12 @@ record Failures(Interpreter run) {
         Predicate<String> isDeclared = type -> declared.orElse(List.of()).stream()
                 .filter(each -> mayRunOwnCode || !each.equals(Exceptions.THROWABLE))
                 .anyMatch(each -> Thrown.anyOf(each).mayBe(module, type));
+        // A library whose signatures are known throws no checked exception of the application.
+        Predicate<String> mayBeUndeclared = type -> declared.isEmpty()
+                || module.type(type).isEmpty()
+                || run.model.graph().isApplication(owner);
         return frame.checked().stream()
-                .filter(type -> isDeclared.test(type)
-                        || (!isKnown
-                                && (declared.isEmpty()
-                                        || module.type(type).isEmpty()
-                                        || run.model.graph().isApplication(owner))))
+                .filter(type -> isDeclared.test(type) || (!isKnown && mayBeUndeclared.test(type)))
                 .map(Thrown::anyOf)
                 .toList();
     }

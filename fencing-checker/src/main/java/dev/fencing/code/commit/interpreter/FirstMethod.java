@@ -1,14 +1,14 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Exits;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.EpochTypes;
@@ -23,7 +23,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** X */
+/**
+ * Starts a run at a method whose callers are not known, and ends it there.
+ *
+ * <pre>{@code
+ * void merge(Job first, Job second, Connection connection)   // two claims, and no known transaction
+ * }</pre>
+ *
+ * <p>Each parameter that can hold a claim gets one of its own, so the check of one never covers another. A transaction
+ * that is still open at the end counts as committed, because the caller may commit it.
+ */
 record FirstMethod(Interpreter run, Member first) {
 
     void interpret(Passage proxied) {

@@ -1,13 +1,13 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.library.ConnectionWrappers;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.QueryResults;
@@ -17,7 +17,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Follows connections, prepared statements and persistence contexts through calls that run no statement. */
+/**
+ * Follows connections, prepared statements and persistence contexts through calls that run no statement.
+ *
+ * <pre>{@code
+ * PreparedStatement insert = connection.prepareStatement(SQL);
+ * connection.commit();
+ * insert.executeUpdate();   // the write happens here, on that connection
+ * }</pre>
+ *
+ * <p>An object keeps the connection from which it was made. One that leads back to the pool has an unknown connection,
+ * on which nothing is proved.
+ */
 record Handles(Interpreter run) {
 
     /** Returns the database object that a call's result is made from: its receiver, or what a wrapper is given. */

@@ -1,17 +1,17 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.rows.ComparisonListener;
-import dev.fencing.code.commit.rows.ComparisonJudge;
-import dev.fencing.code.commit.claimcheck.MissListener;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.claimcheck.FlawListener;
-import dev.fencing.code.commit.rows.EntityListener;
-import dev.fencing.code.commit.rows.RowListener;
-import dev.fencing.code.commit.rows.RowHooks;
 import dev.fencing.code.commit.claimcheck.GapListener;
+import dev.fencing.code.commit.claimcheck.MissListener;
 import dev.fencing.code.commit.claimcheck.PairingListener;
-import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.rows.ComparisonJudge;
+import dev.fencing.code.commit.rows.ComparisonListener;
+import dev.fencing.code.commit.rows.EntityListener;
+import dev.fencing.code.commit.rows.RowHooks;
+import dev.fencing.code.commit.rows.RowListener;
+import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;

@@ -1,15 +1,15 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Closure;
 import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
@@ -26,9 +26,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Runs the callbacks that a library calls before it returns, and whose exceptions it lets out. */
+/**
+ * Runs the callbacks that a library calls before it returns, and whose exceptions it lets out.
+ *
+ * <pre>{@code
+ * lines.forEach(line -> invoices.insert(line));                    // in the caller's transaction
+ * lines.parallelStream().forEach(line -> invoices.insert(line));   // on any thread
+ * }</pre>
+ *
+ * <p>Only the methods that {@link CallbackUse} lists, and sequential streams, count. A callback for elements runs any
+ * number of times, including never, so a check inside it proves nothing afterwards. All other callbacks are
+ * {@link DetachedCode}.
+ */
 record InPlaceCallbacks(Interpreter run) {
 
     Optional<List<State.Result>> call(Invocation call, State state) {
@@ -164,19 +176,19 @@ record InPlaceCallbacks(Interpreter run) {
             last = next;
         }
         List<Expression.Call> steps = Trees.chain(last);
+        if (!PlainCalls.endsStream(last.name())) {
+            return false;
+        }
+        Predicate<Expression.Call> begins = step ->
+                PlainCalls.beginsSequentialStream(step.name(), step.arguments().size());
+        boolean isSequential =
+                steps.stream().anyMatch(step -> call.body().targets(step).isEmpty() && begins.test(step))
+                        && steps.stream().noneMatch(step -> step.name().startsWith("parallel"));
+        Stream<Expression.Call> withDatabase = steps.stream()
+                .dropWhile(begins.negate())
+                .filter(step ->
+                        step.arguments().stream().anyMatch(each -> run.model.reachesDatabase(call.body(), each)));
         // The stages of a stream take turns, so the order is known only if one of them uses the database.
-        return PlainCalls.endsStream(last.name())
-                && steps.stream()
-                        .anyMatch(step -> call.body().targets(step).isEmpty()
-                                && PlainCalls.beginsSequentialStream(
-                                        step.name(), step.arguments().size()))
-                && steps.stream().noneMatch(step -> step.name().startsWith("parallel"))
-                && steps.stream()
-                                .dropWhile(step -> !PlainCalls.beginsSequentialStream(
-                                        step.name(), step.arguments().size()))
-                                .filter(step -> step.arguments().stream()
-                                        .anyMatch(each -> run.model.reachesDatabase(call.body(), each)))
-                                .count()
-                        < 2;
+        return isSequential && withDatabase.count() < 2;
     }
 }

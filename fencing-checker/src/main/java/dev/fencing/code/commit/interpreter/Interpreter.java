@@ -1,21 +1,21 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.rows.RowTracker;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.claimcheck.OwnClaims;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.claimcheck.Identities;
-import dev.fencing.code.commit.rows.RowListener;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.claimcheck.CallStack;
 import dev.fencing.code.commit.claimcheck.BuiltObjects;
+import dev.fencing.code.commit.claimcheck.CallStack;
 import dev.fencing.code.commit.claimcheck.CheckedClaims;
-import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.claimcheck.Identities;
+import dev.fencing.code.commit.claimcheck.OwnClaims;
+import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.rows.RowListener;
+import dev.fencing.code.commit.rows.RowTracker;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.Exits;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
@@ -38,6 +38,12 @@ import java.util.stream.Stream;
  * claim check splits a path in two: one holds the lock, and the other has the value that says "no row". So nothing
  * needs to recognise how the code tests that value. If the test is not understood, the second path goes on, and the
  * proof fails.
+ *
+ * <pre>{@code
+ * int count = jobs.complete(job);   // two states: 1 with the lock, and 0 without
+ * if (count == 0) return;           // the second leaves
+ * invoices.insert(job);             // only the first arrives
+ * }</pre>
  *
  * <p>It walks the tree, because the edges of a control-flow graph have no exception types, and do not close resources.
  * It assumes nothing about the transaction in which the first method is called.

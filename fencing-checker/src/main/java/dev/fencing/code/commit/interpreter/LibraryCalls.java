@@ -1,13 +1,13 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.state.KnownValues;
 import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.EmptyRows;
@@ -17,7 +17,17 @@ import dev.fencing.code.scope.BodySyntax;
 import java.util.List;
 import java.util.Optional;
 
-/** Evaluates the calls of methods that are not the application's own. */
+/**
+ * Evaluates the calls of methods that are not the application's own.
+ *
+ * <pre>{@code
+ * Assert.state(count == 1, "lost");   // is known to end the path without the row
+ * checks.verify(count == 1);          // is not, so that path goes on
+ * }</pre>
+ *
+ * <p>The first model that knows a call evaluates it. Any other call may throw, run its callbacks at any time and commit
+ * a connection that it is given, and its result is no known constant.
+ */
 record LibraryCalls(Interpreter run) {
 
     List<State.Result> call(Invocation call, State state) {
@@ -99,18 +109,33 @@ record LibraryCalls(Interpreter run) {
                 .filter(each -> each.closure().isEmpty())
                 .toList();
         boolean exact = count == ClaimTypes.Count.NONE
-                ? isStatic && given.size() == 1 && given.get(0).exact() && !PlainCalls.computes(call.owner())
-                : receiver.exact()
-                        && given.stream()
-                                .allMatch(each -> each.exact()
-                                        || (!isStatic && each.claims().isEmpty())
-                                        || (creates && given.stream().anyMatch(Tracked::epoch)));
+                ? isStatic && onlyConverts(call, given)
+                : keepsClaim(call, given, isStatic);
         State.Result result =
                 state.giving(Tracked.from(call.operands()).asExact(exact).with(handle));
         // What is looked up by one claim, as in a map, may be another one.
         boolean mayBeOther =
                 count == ClaimTypes.Count.ONE && !creates && receiver.claim().isEmpty() && exact;
         return mayBeOther ? run.fresh(frame, call.span(), false, result) : run.typed(frame, call.span(), type, result);
+    }
+
+    /** Whether a static method returns its argument in another form, as {@code Long.valueOf(id)} does. */
+    private static boolean onlyConverts(Invocation call, List<Tracked> given) {
+        return given.size() == 1 && given.get(0).exact() && !PlainCalls.computes(call.owner());
+    }
+
+    /** Whether a call that returns a claim's object has only selected or wrapped what it was given. */
+    private static boolean keepsClaim(Invocation call, List<Tracked> given, boolean isStatic) {
+        if (!call.receiver().exact()) {
+            return false;
+        }
+        boolean wrapsEpoch =
+                call.name().equals(BodySyntax.CONSTRUCTOR) && given.stream().anyMatch(Tracked::epoch);
+        // The index in "batch.get(i)" may be computed.
+        return wrapsEpoch
+                || given.stream()
+                        .allMatch(each ->
+                                each.exact() || (!isStatic && each.claims().isEmpty()));
     }
 
     /** Ends the path if a method throws for the value that it is given. */
@@ -124,15 +149,18 @@ record LibraryCalls(Interpreter run) {
         boolean fails = refused.isPresent()
                 ? !call.arguments().isEmpty()
                         && call.arguments().get(0).constant().equals(refused.get())
-                : call.receiver().constant().equals(Constant.NO_ROWS)
-                        && call.arguments().stream()
-                                .allMatch(each -> each.closure().isEmpty())
-                        && (call.name().equals("get")
-                                || (EmptyRows.requiresRow(call.name())
-                                        && call.arguments().isEmpty()));
+                : takesMissingRow(call);
         if (fails) {
             run.failures.ofLibrary(call, state, state);
         }
         return fails ? Optional.of(List.of()) : Optional.empty();
+    }
+
+    private static boolean takesMissingRow(Invocation call) {
+        boolean takesRow = call.name().equals("get")
+                || (EmptyRows.requiresRow(call.name()) && call.arguments().isEmpty());
+        return takesRow
+                && call.receiver().constant().equals(Constant.NO_ROWS)
+                && call.closures().findAny().isEmpty();
     }
 }

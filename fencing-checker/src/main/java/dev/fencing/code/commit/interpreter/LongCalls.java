@@ -1,9 +1,11 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.budget.Budget;
+import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.budget.Budget;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.resolve.Member;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +14,9 @@ import java.util.function.Supplier;
 /** Remembers the methods that have exhausted a proof's budget, so that each of their callers need not do so again. */
 final class LongCalls {
 
-    private final Set<List<Object>> exhausting = new HashSet<>();
+    private record Attempt(Class<?> goal, Member method, List<Constant> arguments, boolean isInTransaction) {}
+
+    private final Set<Attempt> exhausting = new HashSet<>();
 
     <T> T run(Goal goal, Frame.Call call, List<Tracked> arguments, State state, Supplier<T> body) {
         // The steps of a callback are those of the caller that has passed it.
@@ -20,7 +24,7 @@ final class LongCalls {
                 || arguments.stream().anyMatch(each -> each.closure().isPresent())) {
             return body.get();
         }
-        List<Object> key = List.of(
+        Attempt key = new Attempt(
                 goal.getClass(),
                 call.body().member(),
                 arguments.stream().map(Tracked::constant).toList(),

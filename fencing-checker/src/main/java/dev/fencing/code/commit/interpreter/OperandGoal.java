@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.resolve.Member;
 
 /**

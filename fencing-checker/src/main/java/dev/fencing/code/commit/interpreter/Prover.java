@@ -1,9 +1,9 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.rows.ComparisonJudge;
-import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.budget.Budget;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.rows.ComparisonJudge;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.resolve.Member;
 

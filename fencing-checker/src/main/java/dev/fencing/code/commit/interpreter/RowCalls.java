@@ -1,16 +1,16 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.rows.ReadColumns;
-import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Closure;
 import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.LockedRow;
 import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.resolve.Names;
@@ -26,6 +26,13 @@ import java.util.stream.Stream;
 
 /**
  * Follows locked rows through generated setters, and through the optionals, lists, streams and arithmetic of the JDK.
+ *
+ * <pre>{@code
+ * jobs.lockReady().stream().filter(Job::isDue).forEach(Job::claim);
+ * }</pre>
+ *
+ * <p>One row stands for the batch. It is visited once, with any number of others before and after it, so what holds for
+ * it holds for each. An operation that is not listed here loses the row, and a later change of the entity is reported.
  */
 record RowCalls(Interpreter run) {
     /** Runs some code for one element, and returns its results. */
@@ -83,11 +90,8 @@ record RowCalls(Interpreter run) {
         Tracked sum = Tracked.from(List.of(one, other));
         Tracked base = one.object() instanceof RowValue ? one : other;
         Constant added = (one.object() instanceof RowValue ? other : one).constant();
-        if (base.object() instanceof RowValue.Column column
-                && column.isAsRead()
-                && column.added() == 0
-                && added.isNumber()
-                && added.number() > 0) {
+        boolean isPositive = added.isNumber() && added.number() > 0;
+        if (isPositive && base.object() instanceof RowValue.Column column && column.isUnchanged()) {
             return sum.holding(new RowValue.Column(column.row(), column.attribute(), true, added.number()));
         }
         return base.object() instanceof RowValue.Others ? sum.holding(base.object()) : sum;
@@ -132,8 +136,9 @@ record RowCalls(Interpreter run) {
         boolean isValue = rows.object() instanceof RowValue.Column column
                 && !column.attribute().equals(ReadColumns.ONLY_VALUE)
                 && !ClaimTypes.isOptional(call.owner());
+        boolean hasRows = rows.object() instanceof RowValue.OfRow || rows.object() instanceof RowValue.Others;
         if (isValue
-                || !(rows.object() instanceof RowValue.OfRow || rows.object() instanceof RowValue.Others)
+                || !hasRows
                 || run.model.graph().isApplication(call.owner())
                 || rows.constant().equals(Constant.NO_ROWS)) {
             return Optional.empty();

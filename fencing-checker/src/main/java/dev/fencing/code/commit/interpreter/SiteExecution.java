@@ -1,11 +1,11 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.check.StatementRole;
 import java.util.List;

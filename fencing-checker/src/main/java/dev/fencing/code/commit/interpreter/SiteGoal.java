@@ -1,10 +1,10 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import java.util.Optional;

@@ -1,19 +1,19 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Mark;
 import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.PlainCalls;
@@ -33,7 +33,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Evaluates calls, and follows those into the application's own methods that matter to a transaction. */
+/**
+ * Evaluates calls, and follows those into the application's own methods that matter to a transaction.
+ *
+ * <pre>{@code
+ * handler.finish(job);   // has checked the claim only if every implementation does
+ * }</pre>
+ *
+ * <p>Each possible target adds its own paths, and a target that is not listed, such as a lambda, adds those of unknown
+ * code. At a limit, the proof of the writes below the call is given up. {@link CalleeSelection} decides which bodies
+ * are entered.
+ */
 record SourceCalls(Interpreter run) {
 
     List<State.Result> call(Frame frame, Expression.Call call, State entry) {
@@ -93,17 +103,21 @@ record SourceCalls(Interpreter run) {
             Tracked value = frame.variable(operand).map(before::get).orElse(Tracked.UNKNOWN);
             boolean isData =
                     type.isContainer() || stores || (hasSource && !run.model.reachesDatabase(frame.body(), call));
-            // A template gives each statement an object of its own, and keeps none of its values.
-            if (isData
-                    && !Transactions.joins(type.name())
-                    && !Containers.isValue(type.name())
-                    && run.model.types().of(type) != ClaimTypes.Count.ONE
-                    && (value.connection().isNone() || !StatementApis.keepsConnection(type.name()))
-                    && (hasSource || stores || Containers.mutates(call.name()))) {
+            boolean mayChange = hasSource || stores || Containers.mutates(call.name());
+            if (isData && canKeepValues(type, value) && mayChange) {
                 state = run.expressions.absorb(frame, operand, values, state);
             }
         }
         return state;
+    }
+
+    private boolean canKeepValues(StaticType type, Tracked object) {
+        // A template gives each statement an object of its own, and keeps none of its values.
+        if (Transactions.joins(type.name()) || Containers.isValue(type.name())) {
+            return false;
+        }
+        boolean isConnection = !object.connection().isNone() && StatementApis.keepsConnection(type.name());
+        return run.model.types().of(type) != ClaimTypes.Count.ONE && !isConnection;
     }
 
     private List<State.Result> apply(
@@ -272,9 +286,10 @@ record SourceCalls(Interpreter run) {
                 && run.model.buffers().areReadBy(target)) {
             result = result.with(result.value().ofEarlierJob());
         }
+        boolean returnsUnclaimed =
+                result.value().claims().isEmpty() && !target.method().isVoid();
         boolean findsJobs = queries
-                && result.value().claims().isEmpty()
-                && !target.method().isVoid()
+                && returnsUnclaimed
                 && (run.model.has(target, Effect.READS_JOBS) || run.model.sql().mayLeadToJob(invocation.type()));
         return List.of(
                 queries ? result.with(Handles.loaded(frame, result.value()).asCandidate(findsJobs)) : result);

@@ -1,15 +1,15 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Exits;
+import dev.fencing.budget.Budget;
+import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Exits;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.KnownValues;
 import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.KnownValues;
-import dev.fencing.budget.Budget;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
@@ -27,7 +27,18 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Runs statements. Each method takes the states before a statement, and returns those after it. */
+/**
+ * Runs statements. Each method takes the states before a statement, and returns those after it.
+ *
+ * <pre>{@code
+ * try {
+ *     if (jobs.complete(job) == 0) throw lost();
+ * } catch (RuntimeException e) { log(e); }   // the path without the row goes on from here
+ * }</pre>
+ *
+ * <p>A branch is left out only if its condition is known. An exception enters each handler that may catch it, and goes
+ * on unless one certainly does. A loop repeats until its states no longer change. So the states cover every real path.
+ */
 record StatementInterpreter(Interpreter run) {
 
     private record Caught(int clause, Thrown thrown) {}

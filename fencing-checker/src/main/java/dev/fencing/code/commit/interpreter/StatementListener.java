@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.interpreter;
 
 import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.State;
 import java.util.Set;
 
 /** Sees each statement after the database has answered it. */

@@ -1,14 +1,25 @@
 package dev.fencing.code.commit.interpreter;
 
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Transaction;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** X */
+/**
+ * Ends transactions, and reports the writes that commit without their check.
+ *
+ * <pre>{@code
+ * invoices.insert(job);
+ * if (jobs.complete(job) == 0) return;   // returning commits the invoice
+ * }</pre>
+ *
+ * <p>A stale worker is on a path on which no check of its claim has succeeded. So a write is safe if no such path
+ * commits it. Whatever only may commit counts in both ways: its unchecked writes fail, and its locks no longer protect
+ * later writes.
+ */
 record TransactionEnds(Interpreter run) {
 
     /** Returns the state after something that may have committed any of the open transactions. */

@@ -1,5 +1,6 @@
 /**
- * Runs a method and its callees on abstract states, for one {@code Goal}. Start at {@code Interpreter}; other packages use {@code Prover}.
+ * Runs a method and its callees on abstract states, for one {@code Goal}. Start at {@code Interpreter}; other packages
+ * use {@code Prover}.
  */
 @NullMarked
 package dev.fencing.code.commit.interpreter;

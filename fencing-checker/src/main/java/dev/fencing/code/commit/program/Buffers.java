@@ -26,6 +26,14 @@ import java.util.stream.Stream;
 /**
  * Finds the fields in which a job can leave values for a later one: those of a bean, and static ones, that a worker's
  * code fills. A rollback does not empty them, so what is read from one may belong to a job that was lost.
+ *
+ * <pre>{@code
+ * pending.add(job.line());
+ * if (jobs.complete(job) == 0) return;   // the line stays in the field
+ * invoices.insertAll(pending);           // and commits with the next job
+ * }</pre>
+ *
+ * <p>A value from such a field gets a claim that no check can cover, so each write of it is reported.
  */
 public final class Buffers {
 
@@ -118,17 +126,20 @@ public final class Buffers {
         if (use.member().isConstructor() || model.types().holdsClaims(type)) {
             return false;
         }
-        boolean isData = type.isContainer()
-                || PlainCalls.accumulates(type.name())
-                || (graph.module().type(type.name()).isPresent()
-                        && !Components.of(graph).contains(type.name())
-                        && model.spring().proxies().isCreatedByHand(type.name()));
+        boolean isData = type.isContainer() || PlainCalls.accumulates(type.name()) || isPlainObject(type.name());
         return syntax.change(use.at())
                         .filter(change -> mayStoreJob(body, change))
                         .isPresent()
                 || (isData
                         && Stream.concat(Stream.of(use.at()), syntax.usesOfCopy(use.at()).stream())
                                 .anyMatch(each -> isStoredIn(body, each)));
+    }
+
+    /** Whether a class of the application is no bean. The fields of a bean are judged themselves. */
+    private boolean isPlainObject(String type) {
+        return graph.module().type(type).isPresent()
+                && !Components.of(graph).contains(type)
+                && model.spring().proxies().isCreatedByHand(type);
     }
 
     /** Whether the code, or a method to which it passes an object, stores something in it. */
@@ -158,9 +169,10 @@ public final class Buffers {
                 step.isPresent(); ) {
             Expression each = step.get();
             String method = Trees.methodOf(each);
-            if ((PlainCalls.stores(method)
-                            || PlainCalls.addsUp(method)
-                            || syntax.change(each).isPresent())
+            boolean changes = PlainCalls.stores(method)
+                    || PlainCalls.addsUp(method)
+                    || syntax.change(each).isPresent();
+            if (changes
                     && (each instanceof Expression.Reference
                             || mayStoreJob(body, syntax.change(each).orElse(each)))) {
                 return true;
@@ -172,19 +184,27 @@ public final class Buffers {
 
     /** A flag, a counter, a time or a cached setting holds nothing of a job. A parameter may. */
     private boolean mayStoreJob(TypedBody body, Expression change) {
-        BodySyntax syntax = body.syntax();
-        return syntax.ingredients(change)
+        return body.syntax()
+                .ingredients(change)
                 .anyMatch(each -> model.types().holdsClaims(body.type(each))
-                        || (each instanceof Expression.Call call
-                                && body.targets(call).stream().anyMatch(model.claimMethods()::areReachedFrom))
-                        || syntax.variable(each)
-                                .filter(variable -> variable.initialValue().isEmpty()
-                                        || syntax.isReassigned(each)
-                                        || !Containers.isValue(body.type(each).name())
-                                        || syntax.container(variable.declaration())
-                                                        .orElse(null)
-                                                instanceof Statement.Loop)
-                                .isPresent());
+                        || leadsToClaim(body, each)
+                        || isUntraced(body, each));
+    }
+
+    private boolean leadsToClaim(TypedBody body, Expression value) {
+        return value instanceof Expression.Call call
+                && body.targets(call).stream().anyMatch(model.claimMethods()::areReachedFrom);
+    }
+
+    /** Whether a variable may hold more than its initial value. */
+    private static boolean isUntraced(TypedBody body, Expression name) {
+        BodySyntax syntax = body.syntax();
+        return syntax.variable(name)
+                .filter(variable -> variable.initialValue().isEmpty()
+                        || syntax.isReassigned(name)
+                        || !Containers.isValue(body.type(name).name())
+                        || syntax.container(variable.declaration()).orElse(null) instanceof Statement.Loop)
+                .isPresent();
     }
 
     private boolean isRunByWorker(Member member) {

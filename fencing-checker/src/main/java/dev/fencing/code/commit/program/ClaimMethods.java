@@ -4,6 +4,7 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
@@ -18,10 +19,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the proof knows about all claims of a program together. */
+/**
+ * What the proof knows about all claims of a program together.
+ *
+ * <pre>{@code
+ * UPDATE jobs SET ticket = ? WHERE status = 'READY' LIMIT 10   -- the claim
+ * UPDATE jobs SET status = 'DONE' WHERE ticket = ?             -- may find any of the ten
+ * }</pre>
+ *
+ * <p>A check does not show which claim method has given its job. So an answer about tickets must hold for all of them,
+ * and unread SQL in one makes it negative.
+ */
 public final class ClaimMethods {
 
     private final TransactionModel model;
@@ -53,15 +65,19 @@ public final class ClaimMethods {
      * of its writes begin there, so the proofs of its callers need not enter it.
      */
     public boolean startsOwnJob(Member member) {
-        return claiming.contains(member)
-                && model.callees(member).anyMatch(model::claims)
-                && !isGivenClaim(member)
-                && model.links().from(member).stream()
+        if (!claiming.contains(member) || model.callees(member).noneMatch(model::claims) || isGivenClaim(member)) {
+            return false;
+        }
+        return model.links().from(member).stream()
                         .filter(link -> model.has(link.callee(), Effect.DATABASE))
-                        .allMatch(link -> link.places().equals(Set.of(Placement.ELSEWHERE))
-                                && (model.claims(link.callee())
-                                        || JobCode.of(graph.module()).holdsClaimAt(member, link.call())))
+                        .allMatch(link -> isInOwnJob(member, link))
                 && !model.effects().hasItself(member, Effect.DATABASE);
+    }
+
+    /** Whether a call is on another thread, where it makes a claim or follows one. */
+    private boolean isInOwnJob(Member caller, Links.Link link) {
+        return link.places().equals(Set.of(Placement.ELSEWHERE))
+                && (model.claims(link.callee()) || JobCode.of(graph.module()).holdsClaimAt(caller, link.call()));
     }
 
     /** Returns the methods that wait for a claim method, and so can get its result or have a transaction around it. */
@@ -128,10 +144,11 @@ public final class ClaimMethods {
         }
         List<StatementRole.RowWrite> writes = writesOf(table);
         boolean isName = constants.stream().noneMatch(each -> each.matches("'\\d+"));
+        Predicate<StatementRole.RowWrite> mayBeGivenName =
+                each -> isName && (each.inserts() || !each.key().isEmpty());
         return writes.isEmpty()
                 || writes.stream()
-                        .anyMatch(each -> each.keyValues().containsAll(constants)
-                                || (isName && (each.inserts() || !each.key().isEmpty())));
+                        .anyMatch(each -> each.keyValues().containsAll(constants) || mayBeGivenName.test(each));
     }
 
     private List<StatementRole.RowWrite> writesOf(ClaimTable table) {

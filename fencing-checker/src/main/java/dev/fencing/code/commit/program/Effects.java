@@ -1,24 +1,17 @@
 package dev.fencing.code.commit.program;
 
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.spring.ProxyAdvice;
 import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.models.orm.PersistenceContexts;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.RowRead;
 import dev.fencing.rule.check.StatementRole;
@@ -32,7 +25,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the {@link Effect}s of a method and of all that it calls. Only those about checks need its SQL. */
+/**
+ * Finds the {@link Effect}s of a method and of all that it calls. Only those about checks need its SQL.
+ *
+ * <pre>{@code
+ * void finish(Job job) { store.complete(job); }   // CHECKS, because its callee does
+ * }</pre>
+ *
+ * <p>An effect says what may happen, so those of all possible callees are added up. Effects select the code that is
+ * interpreted, and no write is proved by one.
+ */
 public final class Effects {
 
     private final TransactionModel model;
@@ -174,7 +176,7 @@ public final class Effects {
     }
 
     private Set<Effect> ofControl(Member member) {
-        if (interferes(member)) {
+        if (new Interference(model).isPossibleIn(member)) {
             return Set.of(Effect.INTERFERES);
         }
         List<StatementRole> roles =
@@ -198,69 +200,6 @@ public final class Effects {
                 key -> member.hasBody()
                         && hasItself(member, Effect.DATABASE)
                         && model.statementsIn(member).contains(StatementRole.UNKNOWN));
-    }
-
-    private boolean interferes(Member member) {
-        if (!has(member, Effect.DATABASE)) {
-            return !member.isCompiled()
-                    && !member.method().isVoid()
-                    && model.buffers().areReadBy(member);
-        }
-        TypedBody body = model.graph().body(member);
-        BodySyntax syntax = body.syntax();
-        ProxyAdvice advice = model.spring().advice(member);
-        return (member.isCompiled() && member.hasBody())
-                || advice.isInterceptedInside()
-                || advice.isInterceptedOutside()
-                || advice.isAsynchronous()
-                || advice.isJdbiTransaction()
-                || advice.transaction()
-                        .filter(each -> !each.propagation().joins()
-                                && model.isEntity(new TypeScope(model.module(), member)
-                                        .result(member.method())
-                                        .content()
-                                        .name()))
-                        .isPresent()
-                || model.buffers().areReadBy(member)
-                || syntax.calls().stream()
-                        .anyMatch(call -> model.sql().controls(body, call)
-                                || model.spring().wiring().isTemplateCall(body, call)
-                                || call.name().equals("setRollbackOnly")
-                                || (StatementApis.keepsConnection(
-                                                body.type(call).name())
-                                        && !StatementApis.isOfTemplate(body.owner(call)))
-                                || PersistenceContexts.isFlushedBy(body, call)
-                                || PersistenceContexts.isClearedBy(body, call)
-                                || EntityLocking.reloads(call.name())
-                                || ((model.usesDatabase(body, call)
-                                                || model.calleesAt(member, call)
-                                                        .anyMatch(each -> has(each, Effect.DATABASE)))
-                                        && (mayBeSwallowed(body, call)
-                                                || syntax.nodes(Statement.Try.class)
-                                                        .anyMatch(each ->
-                                                                each.span().contains(call.span())))));
-    }
-
-    /** Collections, streams and the templates of Spring let the exceptions of their callbacks out. */
-    private static boolean mayBeSwallowed(TypedBody body, Expression.Call call) {
-        BodySyntax syntax = body.syntax();
-        return syntax.expressions().stream()
-                .filter(each -> each.span().contains(call.span())
-                        && (Trees.isFunction(each)
-                                || (each instanceof Expression.New made
-                                        && made.body().isPresent())))
-                .anyMatch(closure -> syntax.consumer(closure)
-                        .map(each -> EmptyRows.staysEmpty(each.name())
-                                        && body.targets(each).isEmpty()
-                                ? Trees.chain(each).stream()
-                                        .map(body::owner)
-                                        .filter(StatementApis::isOfTemplate)
-                                        .findFirst()
-                                        .orElse(body.owner(each))
-                                : body.owner(each))
-                        .filter(owner -> owner.matches("java\\.util\\.(stream\\.)?[A-Z]\\w*")
-                                || StatementApis.isOfTemplate(owner))
-                        .isEmpty());
     }
 
     /** Returns the statements of a method. One that a helper is given counts for its caller. */
@@ -305,11 +244,13 @@ public final class Effects {
     }
 
     private boolean passesCheckedWrite(TypedBody body, Expression.Call call) {
-        return !body.member().isCompiled()
-                && model.sql().mayNameClaimTable(body.member())
-                && call.arguments().stream()
-                        .anyMatch(each -> each instanceof Expression.Concatenation
-                                || Names.isTextType(body.type(each).name()))
+        if (body.member().isCompiled() || !model.sql().mayNameClaimTable(body.member())) {
+            return false;
+        }
+        boolean passesText = call.arguments().stream()
+                .anyMatch(each -> each instanceof Expression.Concatenation
+                        || Names.isTextType(body.type(each).name()));
+        return passesText
                 && body.targetsWithBody(call).stream().anyMatch(each -> has(each, Effect.DATABASE))
                 && model.sql().passedTo(body.member(), call.span()).stream()
                         .anyMatch(role -> role.checkedTable().isPresent());

@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.program;
 
-import dev.fencing.code.commit.Position;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
@@ -28,12 +28,22 @@ import java.util.stream.Stream;
 
 /**
  * Finds the code that may put a job into a persistence context, and the callers that share their context with a method.
+ *
+ * <pre>{@code
+ * Order order = orders.findById(id).orElseThrow();   // may load order.job
+ * billing.bill(claim);                               // whose locking query then returns that old object
+ * }</pre>
+ *
+ * <p>Any entity from which a job can be reached counts, whether the association is lazy or not. A needless "yes" can
+ * only reject a lock. Code that is not among the known callers, such as an aspect, is not searched.
  */
 public final class JobLoads {
+    private record Question(Member member, boolean joins, boolean onlyClaims) {}
+
     private final TransactionModel model;
     private final Map<String, Boolean> leading = new HashMap<>();
     private final Map<Member, Boolean> inRequest = new HashMap<>();
-    private final Map<List<Object>, Optional<Position>> earlier = new HashMap<>();
+    private final Map<Question, Optional<Position>> earlier = new HashMap<>();
 
     JobLoads(TransactionModel model) {
         this.model = model;
@@ -112,7 +122,7 @@ public final class JobLoads {
      */
     public Optional<Position> before(Member member, boolean joins, boolean onlyClaims) {
         return earlier.computeIfAbsent(
-                List.of(member, joins, onlyClaims),
+                new Question(member, joins, onlyClaims),
                 key -> onThread(member).stream()
                         .flatMap(this::callsOnThread)
                         .filter(link -> mayBeInRequest(link.caller())
@@ -137,9 +147,12 @@ public final class JobLoads {
     }
 
     private static boolean mayPrecede(BodySyntax syntax, Expression.Call one, Expression.Call other) {
-        return one.span().end() < other.span().end()
-                || syntax.isReference(other)
-                || syntax.enclosingClosure(other).isPresent()
+        if (one.span().end() < other.span().end()) {
+            return true;
+        }
+        boolean mayRunLater =
+                syntax.isReference(other) || syntax.enclosingClosure(other).isPresent();
+        return mayRunLater
                 || syntax.nodes(Statement.Loop.class)
                         .anyMatch(loop ->
                                 loop.span().contains(one.span()) && loop.span().contains(other.span()));

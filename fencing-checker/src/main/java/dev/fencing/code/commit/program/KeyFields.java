@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.program;
 
-import dev.fencing.code.commit.state.Identity;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.state.Identity;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -21,7 +21,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the field of a claim's class that holds a key column, from the way in which the class is filled. */
+/**
+ * Finds the field of a claim's class that holds a key column, from the way in which the class is filled.
+ *
+ * <pre>{@code
+ * new Claim(rows.getLong("id"), rows.getLong("order_id"), rows.getLong("epoch"))   // the first field
+ * }</pre>
+ *
+ * <p>The answer only narrows what {@code ClaimKeys} accepts: once the key's field is known, no other field of the claim
+ * passes for it.
+ */
 public final class KeyFields {
 
     private final TransactionModel model;

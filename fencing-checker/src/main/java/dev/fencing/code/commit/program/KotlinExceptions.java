@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.program;
 
-import dev.fencing.code.commit.state.Thrown;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.state.Thrown;
 import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.PlainCalls;
@@ -18,6 +18,14 @@ import java.util.stream.Stream;
 /**
  * Finds the Kotlin code that throws no checked exception. Kotlin declares none, and Spring still commits on them, so
  * only the code itself is evidence.
+ *
+ * <pre>{@code
+ * invoices.insert(job)
+ * Files.writeString(path, text)   // may throw an IOException, which nothing declares
+ * check(jobs.complete(job) == 1)
+ * }</pre>
+ *
+ * <p>A function counts only if each of its throws and calls, and those of all its callees, is known to be unchecked.
  */
 public final class KotlinExceptions {
 

@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.program;
 
-import dev.fencing.code.commit.state.Thrown;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.state.Thrown;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -19,12 +19,14 @@ public record LibraryExceptions(TransactionModel model) {
     /** Whether a library's method may throw a checked exception into Kotlin code. */
     boolean mayThrowChecked(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
-        return !model.kotlin().onlyComputes(body, call)
-                && (!isKnown(body, call)
-                        || model.kotlin().isGivenCode(body, call)
-                        || declaredBy(owner, call.name()).orElse(List.of()).stream()
-                                // Only the overload of orElseThrow that has a callback throws this.
-                                .anyMatch(each -> !call.arguments().isEmpty() || !each.equals(Exceptions.THROWABLE)));
+        if (model.kotlin().onlyComputes(body, call)) {
+            return false;
+        } else if (!isKnown(body, call) || model.kotlin().isGivenCode(body, call)) {
+            return true;
+        }
+        return declaredBy(owner, call.name()).orElse(List.of()).stream()
+                // Only the overload of orElseThrow that has a callback throws this.
+                .anyMatch(each -> !call.arguments().isEmpty() || !each.equals(Exceptions.THROWABLE));
     }
 
     /** Whether a call throws only what its library documents, unless it is given code to run. */

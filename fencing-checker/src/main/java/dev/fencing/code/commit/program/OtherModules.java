@@ -35,6 +35,14 @@ import java.util.stream.Stream;
 /**
  * Decides, for all rules of claim tables, what javac leaves to the plugin in a build with several modules. A finding
  * stands if it needs no other code, or if one way to it is wholly in view.
+ *
+ * <pre>{@code
+ * store.complete(job);   // compiled in another module, and may be the claim check
+ * invoices.insert(job);
+ * }</pre>
+ *
+ * <p>Leaving a finding to the plugin does not accept the code, because the plugin reads all modules and decides it
+ * again.
  */
 public final class OtherModules {
 
@@ -116,8 +124,9 @@ public final class OtherModules {
 
     private boolean mayEndJob(Finding finding, Member member) {
         TypedBody body = model.graph().body(member);
-        return !tables.claims().isEmpty()
-                && (model.has(member, Effect.CHECKS) || !leavesView.get(member).isEmpty())
+        boolean mayCheck = !tables.claims().isEmpty()
+                && (model.has(member, Effect.CHECKS) || !leavesView.get(member).isEmpty());
+        return mayCheck
                 && body.syntax().calls().stream()
                         .noneMatch(call -> call.span().start() >= finding.end() && model.reachesDatabase(body, call));
     }
@@ -161,12 +170,16 @@ public final class OtherModules {
                 .filter(each ->
                         model.links().to(each).isEmpty() || (each.hasBody() && entries.isCalledByFramework(each)))
                 .toList();
-        return !starts.isEmpty()
-                && starts.stream()
-                        .allMatch(each -> each.isCompiled()
-                                || (!tables.claims().isEmpty()
-                                        && !leavesView.get(each).isEmpty())
-                                || (!each.method().isPrivate() && (!each.hasBody() || entries.isUncalled(each))));
+        return !starts.isEmpty() && starts.stream().allMatch(each -> isOpenStart(each, entries));
+    }
+
+    private boolean isOpenStart(Member start, EntryPoints entries) {
+        if (start.isCompiled()
+                || (!tables.claims().isEmpty() && !leavesView.get(start).isEmpty())) {
+            return true;
+        }
+        // Its callers may be in a module that depends on this one.
+        return !start.method().isPrivate() && (!start.hasBody() || entries.isUncalled(start));
     }
 
     /** Is not empty if a method, or one that it calls, relies on code that is out of view. */
@@ -174,12 +187,14 @@ public final class OtherModules {
         boolean relies = !member.isCompiled()
                 && model.callees(member)
                         .anyMatch(callee -> isUnseen(callee)
-                                ? takesClaim(callee)
-                                        || takesCallback(callee)
-                                        || isOfUnseenJob(callee)
-                                        || locksForCaller(member, callee)
+                                ? mayProveFor(member, callee)
                                 : !leavesView.get(callee).isEmpty());
         return relies ? Set.of(true) : Set.of();
+    }
+
+    /** Whether a callee that is out of view may supply a check, a transaction or a lock. */
+    private boolean mayProveFor(Member caller, Member callee) {
+        return takesClaim(callee) || takesCallback(callee) || isOfUnseenJob(callee) || locksForCaller(caller, callee);
     }
 
     /** A claim, a locked row and a check with a bare epoch last only in a transaction of the caller. */
@@ -197,16 +212,19 @@ public final class OtherModules {
     }
 
     private boolean isUnseen(Member member) {
-        return !member.isConstructor()
-                && model.graph().isApplication(member.className())
-                && (member.isCompiled()
-                        || (!member.hasBody()
-                                && model.sql().declared().of(member).isEmpty()
-                                && !model.sql().declared().isRepository(member.className())))
-                && (member.hasBody()
-                        || model.graph()
-                                .subtypes(member.className())
-                                .noneMatch(type -> model.module().type(type).isPresent()));
+        if (member.isConstructor() || !model.graph().isApplication(member.className())) {
+            return false;
+        } else if (member.hasBody()) {
+            return member.isCompiled();
+        }
+        boolean hasKnownStatement = !member.isCompiled()
+                && (!model.sql().declared().of(member).isEmpty()
+                        || model.sql().declared().isRepository(member.className()));
+        // An abstract method is in view if the sources implement it.
+        return !hasKnownStatement
+                && model.graph()
+                        .subtypes(member.className())
+                        .noneMatch(type -> model.module().type(type).isPresent());
     }
 
     private boolean takesClaim(Member member) {

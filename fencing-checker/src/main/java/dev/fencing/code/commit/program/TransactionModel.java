@@ -1,12 +1,13 @@
 package dev.fencing.code.commit.program;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.spring.SpringModel;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.spring.ProxyAdvice;
+import dev.fencing.code.commit.spring.SpringModel;
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.dataflow.EpochResults;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Operation;
@@ -21,6 +22,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeParameter;
 import dev.fencing.code.types.Exceptions;
+import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.TableName;
@@ -298,10 +300,15 @@ public final class TransactionModel {
     public boolean mayBeginAround(Member member, Expression.Call call) {
         TypedBody body = graph.body(member);
         BodySyntax syntax = body.syntax();
-        return spring.advice(member).transaction().isPresent()
-                || spring.advice(member).isJdbiTransaction()
-                || syntax.calls().stream().anyMatch(each -> sql.controls(body, each))
-                || (syntax.isReference(call) && mayBegin(member))
+        ProxyAdvice advice = spring.advice(member);
+        boolean coversWholeBody = advice.transaction().isPresent()
+                || advice.isJdbiTransaction()
+                || syntax.calls().stream().anyMatch(each -> sql.controls(body, each));
+        if (coversWholeBody) {
+            return true;
+        }
+        // A template or a helper covers only the callback that it is given.
+        return (syntax.isReference(call) && mayBegin(member))
                 || syntax.enclosingClosures(call)
                         .anyMatch(each ->
                                 mayBegin(member) || syntax.consumer(each).isEmpty());
@@ -310,18 +317,18 @@ public final class TransactionModel {
     private boolean mayBegin(Member member, TypedBody body) {
         return effects.hasItself(member, Effect.BEGINS)
                 || body.syntax().calls().stream()
-                        .anyMatch(call -> sql.controls(body, call)
-                                || (passesCallback(body, call)
-                                        && body.targets(call).stream()
-                                                .anyMatch(each ->
-                                                        has(each, Effect.DATABASE) || has(each, Effect.BEGINS))));
+                        .anyMatch(call -> sql.controls(body, call) || mayBeginForCallback(body, call));
+    }
+
+    private boolean mayBeginForCallback(TypedBody body, Expression.Call call) {
+        return passesCallback(body, call)
+                && body.targets(call).stream().anyMatch(each -> has(each, Effect.DATABASE) || has(each, Effect.BEGINS));
     }
 
     private static boolean passesCallback(TypedBody body, Expression.Call call) {
         return call.arguments().stream()
                 .flatMap(each -> body.syntax().sources().ends(each).stream())
-                .anyMatch(each -> Trees.isFunction(each)
-                        || (each instanceof Expression.New made && made.body().isPresent()));
+                .anyMatch(Lambdas::isClosure);
     }
 
     boolean usesDatabase(TypedBody body, Expression.Call call) {

@@ -1,15 +1,15 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Mark;
 import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Mark;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
@@ -20,7 +20,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks that a claim method returns only the locked rows that it has claimed, with the epochs that it has stored. */
+/**
+ * Checks that a claim method returns only the locked rows that it has claimed, with the epochs that it has stored.
+ *
+ * <pre>{@code
+ * Claim claim = new Claim(job.id, job.epoch);   // made too early: the previous holder has this epoch
+ * job.epoch++;
+ * return claim;
+ * }</pre>
+ *
+ * <p>Every later check trusts the result of a claim method. So each value carries the rows and epochs from which it was
+ * made, and each return compares them with what its path has stored. A result that cannot be traced is reported.
+ */
 public record ClaimedRows(RowTracker run, EntityListener listener) {
     /** The value is computed from a row. */
     private record FromRow(int row) implements Tracked.Label {}
@@ -115,10 +126,7 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
     private Optional<Gap> fault(Member method, StaticType type, State.Result result) {
         Tracked value = result.value();
         State state = result.state();
-        if (method.method().isVoid()
-                || value.object() instanceof RowValue.Others
-                || Set.of(Constant.NULL, Constant.NO_ROWS, Constant.FALSE).contains(value.constant())
-                || (value.constant().isNumber() && value.constant().number() <= 0)) {
+        if (method.method().isVoid() || value.object() instanceof RowValue.Others || meansNoClaim(value.constant())) {
             return Optional.empty();
         }
         Set<Object> stored = state.marks().stream()
@@ -158,5 +166,10 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
 
     private static Object epochIn(Tracked value) {
         return value.object() instanceof RowValue.Column column && column.isAsRead() ? column : value.identity();
+    }
+
+    private static boolean meansNoClaim(Constant result) {
+        return Set.of(Constant.NULL, Constant.NO_ROWS, Constant.FALSE).contains(result)
+                || (result.isNumber() && result.number() <= 0);
     }
 }

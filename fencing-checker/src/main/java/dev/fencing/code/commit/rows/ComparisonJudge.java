@@ -1,10 +1,11 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.state.LockedRow;
 import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.claimcheck.CallStack;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.state.LockedRow;
 import dev.fencing.code.commit.state.Tracked;
+
 /**
  * Decides whether a run may rely on a claim check in Java. It may only if the rules for claim tables see that check
  * too.

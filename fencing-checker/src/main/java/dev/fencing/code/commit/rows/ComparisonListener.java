@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.table.ClaimTable;
 

@@ -1,10 +1,10 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.LockedRow;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.claimcheck.GapListener;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.tree.Expression;
 import java.util.Set;
 

@@ -1,20 +1,20 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.RowGaps;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
@@ -22,10 +22,21 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.table.RowLock;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** X */
+/**
+ * Ties each change of a job's entity to the locked row that it changes, and fails the site if there is none.
+ *
+ * <pre>{@code
+ * jobs.lock(id).status = DONE;                     // a part of that row's statement
+ * jobs.findById(id).orElseThrow().status = DONE;   // reported
+ * }</pre>
+ *
+ * <p>JPA writes a changed entity back by its key alone, so only the lock stops it from overwriting a newer claim. The
+ * change waits in the transaction like any other write, and fails if that lock may end before the commit.
+ */
 public record EntityStores(RowTracker run, EntityListener listener) {
 
     public ClaimedRows claimedRows() {
@@ -42,12 +53,11 @@ public record EntityStores(RowTracker run, EntityListener listener) {
             // A job that is only read there, such as the claim's copy, need not be locked. Each store is checked again.
             boolean isFollowed =
                     !body.targetsWithBody(call).isEmpty() && sites.stream().allMatch(listener::onlyAssigns);
+            Predicate<Integer> mayBeJob = i -> i < written.size()
+                    && run.model.sql().mayLeadToJob(body.type(written.get(i)))
+                    && (i > 0 || call.receiver().isPresent());
             jobs = IntStream.range(0, operands.size())
-                    .filter(i -> RowValue.isEntity(operands.get(i))
-                            || (!isFollowed
-                                    && i < written.size()
-                                    && run.model.sql().mayLeadToJob(body.type(written.get(i)))
-                                    && !(i == 0 && call.receiver().isEmpty())))
+                    .filter(i -> RowValue.isEntity(operands.get(i)) || (!isFollowed && mayBeJob.test(i)))
                     .mapToObj(operands::get)
                     .toList();
         }

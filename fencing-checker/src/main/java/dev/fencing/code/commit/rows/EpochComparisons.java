@@ -1,13 +1,13 @@
 package dev.fencing.code.commit.rows;
 
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.LockedRow;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.table.RowLock;
 import java.util.HashMap;
@@ -21,6 +21,15 @@ import java.util.stream.Collectors;
 /**
  * Makes a claim check of a lock by key and a comparison of the epoch in Java. The tests of the status beside it belong
  * to that check.
+ *
+ * <pre>{@code
+ * Job job = jobs.lock(claim.id());
+ * if (job.epoch != claim.epoch() || job.status != RUNNING) return;
+ * }</pre>
+ *
+ * <p>This shows as much as a comparison in SQL, if the object has the values of the locked row, the two epochs are
+ * compared by value, and the key and epoch are those of one claim. If any of that is not known, the test may go either
+ * way and checks nothing.
  */
 public final class EpochComparisons {
     private final RowTracker run;

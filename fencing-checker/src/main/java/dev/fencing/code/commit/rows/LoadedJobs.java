@@ -1,16 +1,16 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.RowGaps;
-import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.claimcheck.Sent;
 import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.LockedRow;
 import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.orm.PersistenceContexts;
@@ -19,11 +19,20 @@ import dev.fencing.table.TableName;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Follows which jobs the persistence contexts of one run may have. A query returns such a job as it was when it was
  * first loaded.
+ *
+ * <pre>{@code
+ * jobs.findById(id);         // another worker claims the job after this
+ * Job job = jobs.lock(id);   // locks the row, and returns the object with the old epoch
+ * }</pre>
+ *
+ * <p>Keys are not compared, so any earlier load of any job in the same context spoils the lock. Only emptying or ending
+ * that context removes the doubt.
  */
 public final class LoadedJobs {
     /** Stands for a context that outlives the transactions of the run. */
@@ -71,11 +80,13 @@ public final class LoadedJobs {
 
     private boolean outlives(ConnectionId context, Mark.Loaded.How how) {
         // Under a savepoint, the context is that of the transaction around it.
-        return context.equals(ConnectionId.UNKNOWN)
-                || run.model.jobLoads().mayBeInRequest(run.stack.first())
-                || (how != Mark.Loaded.How.LOCKED
-                        && context.equals(ConnectionId.THREAD)
-                        && run.model.mayBeInTransaction(run.stack.first()));
+        if (context.equals(ConnectionId.UNKNOWN) || run.model.jobLoads().mayBeInRequest(run.stack.first())) {
+            return true;
+        }
+        // A caller's transaction keeps the entities. It keeps their locks too, so a locked one stays up to date.
+        return how != Mark.Loaded.How.LOCKED
+                && context.equals(ConnectionId.THREAD)
+                && run.model.mayBeInTransaction(run.stack.first());
     }
 
     /**
@@ -86,11 +97,13 @@ public final class LoadedJobs {
         boolean joins = context.equals(ConnectionId.THREAD);
         boolean shares = joins || run.model.jobLoads().mayBeInRequest(run.stack.first());
         boolean hasFailed = state.on(context).filter(Transaction::failed).isPresent();
+        Predicate<Mark.Loaded.How> byEarlierTransaction =
+                how -> shares && state.marks().contains(new Mark.Loaded(SHARED, how));
+        Predicate<Mark.Loaded.How> byThisTransaction = how ->
+                state.marks().contains(new Mark.Loaded(context, how)) && (how != Mark.Loaded.How.LOCKED || hasFailed);
         return Stream.of(Mark.Loaded.How.values())
                 .filter(how -> !isChecked || how == Mark.Loaded.How.ITSELF)
-                .filter(how -> (shares && state.marks().contains(new Mark.Loaded(SHARED, how)))
-                        || (state.marks().contains(new Mark.Loaded(context, how))
-                                && (how != Mark.Loaded.How.LOCKED || hasFailed)))
+                .filter(byEarlierTransaction.or(byThisTransaction))
                 .findFirst()
                 .map(places::get)
                 .or(() -> run.model.jobLoads().before(run.stack.first(), joins, isChecked))

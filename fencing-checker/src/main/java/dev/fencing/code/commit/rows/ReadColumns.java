@@ -1,9 +1,9 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.Closure;
+import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.QueryResults;
@@ -20,6 +20,13 @@ import java.util.stream.Stream;
 /**
  * Finds the columns in the result of a query that is no entity: a single value, a cursor, or an object that a library
  * or a row mapper fills.
+ *
+ * <pre>{@code
+ * jdbc.queryForObject(LOCK, (rows, i) -> new Held(rows.getLong("epoch")), id)
+ * }</pre>
+ *
+ * <p>An attribute counts only if it is filled straight from a column. Any other is no part of the row, so a test of it
+ * shows nothing.
  */
 public final class ReadColumns {
     /** The attribute of a result that is the value of one column. */

@@ -1,19 +1,19 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.claimcheck.Sent;
 import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.state.Identity;
 import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.PlainCalls;
@@ -30,14 +30,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Records the changes of a locked row's entity. A change that is not known to be of such a row fails its site. */
+/**
+ * Records the assignments to a locked row's entity, as those of its statement.
+ *
+ * <pre>{@code
+ * job.epoch = job.epoch + 1;   // SET epoch = epoch + 1
+ * job.epoch = attempt;         // may be an epoch that an earlier claim has
+ * }</pre>
+ *
+ * <p>An epoch must be the locked value plus a positive constant, and a ticket must be new or null, so that none is
+ * issued twice. A value that is not known becomes a bind parameter. Code that may change the entity unseen spoils the
+ * row, after which no test of it counts.
+ */
 public record RowChanges(RowTracker run) {
 
     /**
      * Assigns a field. {@code target} is its object, or its previous value. There is one state for each status that the
      * value may be.
      */
-    public List<State> store(Frame frame, Expression change, KnownField field, Tracked target, Tracked value, State before) {
+    public List<State> store(
+            Frame frame, Expression change, KnownField field, Tracked target, Tracked value, State before) {
         if (!run.followsRows) {
             return List.of(before);
         }
@@ -91,13 +103,12 @@ public record RowChanges(RowTracker run) {
     private State epoch(Position at, int row, String attribute, Tracked value, State state) {
         RowSource source = run.rows.source(row);
         // A second store is refused, so that a loop gives no endless series of values.
-        if (value.object() instanceof RowValue.Column column
-                && column.row() == row
-                && column.attribute().equals(attribute)
-                && column.isAsRead()
-                && column.added() > 0
+        boolean isFirstStore =
+                state.row(row).flatMap(each -> each.stored(attribute)).isEmpty();
+        if (isFirstStore
                 && source.isCurrent()
-                && state.row(row).flatMap(each -> each.stored(attribute)).isEmpty()) {
+                && value.object() instanceof RowValue.Column column
+                && column.raises(row, attribute)) {
             return stored(
                     row,
                     attribute,
@@ -232,15 +243,7 @@ public record RowChanges(RowTracker run) {
             return before;
         }
         boolean isUsed = body.syntax().isUsed(call.call());
-        List<Member> targets = run.model.targets(body, call.call());
-        boolean onlyReads = (!targets.isEmpty() && targets.stream().allMatch(Member::hasBody))
-                || (call.arguments().size() == 1 && isUsed)
-                || PlainCalls.throwsOnlyItsOwn(call.owner())
-                || (call.name().equals(BodySyntax.CONSTRUCTOR)
-                        && run.model.graph().isApplication(call.owner()))
-                || body.field(call.call()).isPresent()
-                || ManagedEntities.isSession(call.owner());
-        List<Tracked> changed = new ArrayList<>(onlyReads ? List.of() : call.arguments());
+        List<Tracked> changed = new ArrayList<>(onlyReads(call, isUsed) ? List.of() : call.arguments());
         call.positions()
                 .filter(i -> !isUsed
                         && body.type(call.call().arguments().get(i)).isContainer()
@@ -259,5 +262,29 @@ public record RowChanges(RowTracker run) {
             }
         }
         return state;
+    }
+
+    /** Whether a call is taken to leave the entities among its arguments as they are. */
+    private boolean onlyReads(Invocation call, boolean isUsed) {
+        // An assignment in the application's own code is found there.
+        List<Member> targets = run.model.targets(call.body(), call.call());
+        if (!targets.isEmpty() && targets.stream().allMatch(Member::hasBody)) {
+            return true;
+        }
+        // As in "mapper.toDto(job)". A mapper that fills an entity is also given a source.
+        if (call.arguments().size() == 1 && isUsed) {
+            return true;
+        }
+        if (PlainCalls.throwsOnlyItsOwn(call.owner())) {
+            return true;
+        }
+        // A generated constructor or setter only keeps the reference.
+        boolean isConstructor =
+                call.name().equals(BodySyntax.CONSTRUCTOR) && run.model.graph().isApplication(call.owner());
+        if (isConstructor || call.body().field(call.call()).isPresent()) {
+            return true;
+        }
+        // LoadedJobs follows what an entity manager does.
+        return ManagedEntities.isSession(call.owner());
     }
 }

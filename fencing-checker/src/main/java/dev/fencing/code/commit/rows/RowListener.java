@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import java.util.List;
 

@@ -1,12 +1,13 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.table.ClaimTable;
@@ -18,6 +19,13 @@ import java.util.stream.Stream;
 
 /**
  * Relates the attributes of an object to the columns of the claim table from which it was read.
+ *
+ * <pre>{@code
+ * job.status = Status.DONE;   // 'DONE' or its ordinal, as the field's mapping says
+ * }</pre>
+ *
+ * <p>A constant has a literal only if the stored form is known. A column of the claim that JPA may not write as it is
+ * assigned is refused, because the statement would then promise a change that never happens.
  *
  * @param table the table as its query names it, which may be by its entity
  * @param columns the columns of that table, by their attributes
@@ -126,14 +134,17 @@ public record RowMapping(
         return mapped(attribute)
                 .filter(each -> columns.containsKey(attribute)
                         && (!each.isPersistent()
-                                || each.annotations().stream()
-                                        .anyMatch(mapping -> mapping.is("Version")
-                                                || mapping.is("Formula")
-                                                || mapping.is("Generated")
-                                                || mapping.value("write").isPresent()
-                                                || mapping.value("updatable")
-                                                        .filter(value -> !Trees.isLiteral(value, "true"))
-                                                        .isPresent())))
+                                || each.annotations().stream().anyMatch(RowMapping::overridesAssignment)))
                 .map(any -> RowGaps.notUpdatable(attribute));
+    }
+
+    /** Whether JPA may store another value than the one that was assigned, or none. */
+    private static boolean overridesAssignment(Annotation mapping) {
+        boolean isComputed = mapping.is("Version") || mapping.is("Formula") || mapping.is("Generated");
+        boolean isTransformed = mapping.value("write").isPresent();
+        boolean mayBeSkipped = mapping.value("updatable")
+                .filter(value -> !Trees.isLiteral(value, "true"))
+                .isPresent();
+        return isComputed || isTransformed || mayBeSkipped;
     }
 }

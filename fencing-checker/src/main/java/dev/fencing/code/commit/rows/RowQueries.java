@@ -1,19 +1,19 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.Mark;
 import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.RowGaps;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.entity.LateLocks;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
@@ -28,7 +28,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Gives the result of a query on a claim table its {@link LockedRow}. */
+/**
+ * Gives the result of a query on a claim table its {@link LockedRow}.
+ *
+ * <pre>{@code
+ * Job job = jobs.lock(id);   // SELECT … WHERE id = ? FOR UPDATE
+ * Job copy = jobs.find(id);  // without a lock, it may be out of date at once
+ * }</pre>
+ *
+ * <p>A row starts only at a query with one known text and a known form of lock, inside a known transaction. Its values
+ * then stay true until that ends. The result of any other query is a plain value: testing it shows nothing, and
+ * changing it is reported.
+ */
 public final class RowQueries {
     private final RowTracker run;
     private Gap doubt = RowGaps.UNKNOWN_ENTITY;
@@ -193,6 +204,7 @@ public final class RowQueries {
         if (entity.isEmpty() && !read.returnsWholeRow() && read.columns().containsValue(read.alias())) {
             return List.of(unlocked(statement, Optional.empty(), result));
         } else if (read.key().isEmpty() && (entity.isEmpty() || run.stores.isEmpty())) {
+            // A query without a key is no claim check, so its rows matter only for what is stored in them.
             return List.of(
                     entity.isEmpty()
                             ? result

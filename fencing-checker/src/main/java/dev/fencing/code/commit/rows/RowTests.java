@@ -1,15 +1,15 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.RowGaps;
-import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.state.KnownValues;
+import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -22,6 +22,14 @@ import java.util.stream.Stream;
 /**
  * Splits a path where Java tests the status, the lease or the epoch of a locked row. Any other test may go either way,
  * and shows nothing.
+ *
+ * <pre>{@code
+ * if (job.status != READY) return;   // the path that goes on has status = 'READY'
+ * if (!policy.allows(job)) return;   // adds no condition
+ * }</pre>
+ *
+ * <p>Only a value that is unchanged since the locking query counts. Leaving a test out makes the statement match more
+ * rows than the code does, so the rules judge every change that can really happen.
  */
 public record RowTests(RowTracker run) {
     /** How two values are compared. */
@@ -32,7 +40,8 @@ public record RowTests(RowTracker run) {
     }
 
     /** Evaluates an operator, if it tests a row. */
-    public Optional<List<State.Result>> operation(Frame frame, Expression.Operation test, List<Tracked> values, State state) {
+    public Optional<List<State.Result>> operation(
+            Frame frame, Expression.Operation test, List<Tracked> values, State state) {
         if (values.size() != 2 || !run.rows.areInUse()) {
             return Optional.empty();
         }
@@ -125,8 +134,7 @@ public record RowTests(RowTracker run) {
         int own = values.get(0).object() instanceof RowValue.Column ? 0 : 1;
         Tracked other = values.get(1 - own);
         if (!(values.get(own).object() instanceof RowValue.Column column)
-                || !column.isAsRead()
-                || column.added() != 0
+                || !column.isUnchanged()
                 || !run.rows.source(column.row()).isCurrent()) {
             return Optional.empty();
         } else if (other.constant().equals(Constant.NULL)) {
@@ -149,12 +157,9 @@ public record RowTests(RowTracker run) {
                     equality == Equality.EQUALS_OR_BOTH_NULL && !hasPrimitive,
                     state);
         }
-        if (!isByValue
-                && mapping(column).isStatus(column.attribute())
-                && other.constant().isKnown()
-                && operands.stream()
-                        .map(frame.body()::type)
-                        .allMatch(each -> each.isKnown() && !each.guessed() && !each.isAny())) {
+        boolean testsStatus =
+                mapping(column).isStatus(column.attribute()) && other.constant().isKnown();
+        if (testsStatus && !isByValue && haveKnownTypes(frame, operands)) {
             // An enum never equals a string, so no job would finish.
             return Optional.of(List.of(state.withRow(
                             column.row(),
@@ -267,5 +272,11 @@ public record RowTests(RowTracker run) {
         return results.stream()
                 .map(each -> each.with(each.value().is(each.value().constant().not())))
                 .toList();
+    }
+
+    private static boolean haveKnownTypes(Frame frame, List<Expression> operands) {
+        return operands.stream()
+                .map(frame.body()::type)
+                .allMatch(each -> each.isKnown() && !each.guessed() && !each.isAny());
     }
 }

@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.rows;
 
 import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.claimcheck.CheckedClaims;
+import dev.fencing.code.commit.program.TransactionModel;
 import java.util.Optional;
 
 /**

@@ -1,13 +1,13 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.state.LockedRow;
+import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.LockedRow;
 import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.ConnectionId;
+import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;

@@ -7,7 +7,9 @@
  * job.status = DONE;                          //  WHERE id = :id AND epoch = :epoch
  * }</pre>
  *
- * <p>Both forms do the same, because nobody else can change the row between the lock and the commit. {@code RowQueries} starts a {@code LockedRow}, {@code RowTests} adds its condition, and {@code RowChanges} its assignments. {@code goals.EntityProof} and {@code goals.JavaChecks} hand the result to the rules for SQL.
+ * <p>Both forms do the same, because nobody else can change the row between the lock and the commit. {@code RowQueries}
+ * starts a {@code LockedRow}, {@code RowTests} adds its condition, and {@code RowChanges} its assignments.
+ * {@code goals.EntityProof} and {@code goals.JavaChecks} hand the result to the rules for SQL.
  */
 @NullMarked
 package dev.fencing.code.commit.rows;

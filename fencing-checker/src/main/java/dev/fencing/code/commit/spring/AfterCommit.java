@@ -1,10 +1,10 @@
 package dev.fencing.code.commit.spring;
 
-import dev.fencing.code.commit.Position;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.PlainCalls;
@@ -28,6 +28,14 @@ import java.util.stream.Stream;
 /**
  * Finds the code that Spring runs after a commit, while the finished transaction is still bound to the thread. A
  * boundary that joins it rolls nothing back, and restoring auto-commit then commits its writes.
+ *
+ * <pre>{@code
+ * public void afterCommit() {
+ *     billing.bill(job);   // writes, checks last and throws, but the write stays
+ * }
+ * }</pre>
+ *
+ * <p>The end of such a boundary counts as a commit on every path, so only a check before the write is accepted there.
  */
 public final class AfterCommit {
 
@@ -96,14 +104,19 @@ public final class AfterCommit {
                                 && call.arguments().stream()
                                         .anyMatch(each -> Lambdas.isClosure(each)
                                                 && each.span().contains(at)))
-                        .allMatch(call -> spring.wiring().isTemplateCall(body, call)
-                                ? !spring.wiring()
-                                        .propagations(outer.member(), body.receiver(call), true)
-                                        .equals(Set.of(Propagation.REQUIRES_NEW))
-                                : !body.targets(call).isEmpty()
-                                        || PlainCalls.isStream(body.owner(call))
-                                        || CallbackUse.of(body.owner(call), call.name())
-                                                .isInPlace());
+                        .allMatch(call -> mayKeepTransaction(body, call));
+    }
+
+    /** Whether a call may run its callback in the transaction that is bound to the thread. */
+    private boolean mayKeepTransaction(TypedBody body, Expression.Call call) {
+        if (spring.wiring().isTemplateCall(body, call)) {
+            return !spring.wiring()
+                    .propagations(body.member(), body.receiver(call), true)
+                    .equals(Set.of(Propagation.REQUIRES_NEW));
+        }
+        return !body.targets(call).isEmpty()
+                || PlainCalls.isStream(body.owner(call))
+                || CallbackUse.of(body.owner(call), call.name()).isInPlace();
     }
 
     private boolean joins(Member method) {

@@ -26,6 +26,16 @@ import java.util.stream.Stream;
  * Finds the application's own advice that may change what a method does. Advice is harmless only if it visibly calls
  * the method once, returns its result and lets its exceptions out. Any other applies wherever its pointcut is not ruled
  * out.
+ *
+ * <pre>{@code
+ * Object around(ProceedingJoinPoint call) {
+ *     try { return call.proceed(); }
+ *     catch (Throwable e) { return null; }   // hides the exception of a failed claim check
+ * }
+ * }</pre>
+ *
+ * <p>A method under such advice is followed as if it may be skipped, repeated or silenced, so a needless match can only
+ * add findings.
  */
 final class Aspects {
 
@@ -109,9 +119,10 @@ final class Aspects {
     }
 
     private static boolean isInterceptor(Method method) {
-        return method.body().isPresent()
-                && method.parameters().size() == 1
-                && Names.simple(method.parameters().get(0).type()).equals("MethodInvocation")
+        boolean takesInvocation = method.parameters().size() == 1
+                && Names.simple(method.parameters().get(0).type()).equals("MethodInvocation");
+        return takesInvocation
+                && method.body().isPresent()
                 && !method.isVoid()
                 && Names.simple(method.result()).equals("Object");
     }
@@ -171,23 +182,33 @@ final class Aspects {
         Optional<Expression> kept = calls.stream()
                 .max(Comparator.comparingInt(each -> each.span().start()))
                 .filter(each -> !results.contains(each));
-        return !results.isEmpty()
-                && calls.stream()
-                        .allMatch(call -> (results.contains(call) || kept.equals(Optional.of(call)))
-                                && ((Expression.Call) call)
-                                        .arguments().stream()
-                                                .allMatch(each ->
-                                                        Trees.methodOf(each).equals("getArgs"))
-                                && Trees.find(function, Statement.class)
-                                        .filter(each -> each.span().contains(call.span()))
-                                        .allMatch(each -> passesThrough(each, call)
-                                                || (each instanceof Statement.If && results.contains(call))))
-                && results.stream()
-                        .allMatch(result -> calls.contains(result)
-                                || kept.filter(call -> result.span().start()
-                                                        > call.span().end()
-                                                && holdsResult(syntax, result, call))
-                                        .isPresent());
+        if (results.isEmpty()) {
+            return false;
+        }
+        for (Expression call : calls) {
+            boolean isReturned = results.contains(call);
+            boolean isUsed = isReturned || kept.equals(Optional.of(call));
+            if (!isUsed || !keepsArguments((Expression.Call) call) || !isUndisturbed(function, call, isReturned)) {
+                return false;
+            }
+        }
+        return results.stream()
+                .filter(result -> !calls.contains(result))
+                .allMatch(result -> kept.filter(
+                                call -> result.span().start() > call.span().end() && holdsResult(syntax, result, call))
+                        .isPresent());
+    }
+
+    private static boolean keepsArguments(Expression.Call proceed) {
+        return proceed.arguments().stream()
+                .allMatch(each -> Trees.methodOf(each).equals("getArgs"));
+    }
+
+    /** Whether no statement around a call repeats it, skips it or swallows its exception. */
+    private static boolean isUndisturbed(Object function, Expression call, boolean isReturned) {
+        return Trees.find(function, Statement.class)
+                .filter(each -> each.span().contains(call.span()))
+                .allMatch(each -> passesThrough(each, call) || (each instanceof Statement.If && isReturned));
     }
 
     /** Before the call, the variable may have any value. */

@@ -13,6 +13,14 @@ import java.util.List;
 /**
  * Reads {@code @EnableTransactionManagement(rollbackOn = ALL_EXCEPTIONS)}.
  *
+ * <pre>{@code
+ * invoices.insert(job);
+ * if (jobs.complete(job) == 0) throw new IOException("lost");   // rolls back only with that setting
+ * }</pre>
+ *
+ * <p>The setting helps a proof, so it counts only on an unconditional configuration that every application scans, and
+ * only if nothing in the sources contradicts it.
+ *
  * @param coversAll whether {@code @Transactional} rolls back on checked exceptions, in every application of the sources
  */
 record DefaultRollback(boolean coversAll) {
@@ -49,21 +57,22 @@ record DefaultRollback(boolean coversAll) {
     /** Any further annotation may be a profile or a condition. */
     private static boolean isUnconditional(ProgramIndex module, Known in) {
         List<Annotation> annotations = in.type().annotations();
-        return module.withEnclosing(in).size() == 1
+        boolean isConfiguration =
+                annotations.stream().anyMatch(each -> each.is("Configuration") || each.is(APPLICATION));
+        return isConfiguration
+                && module.withEnclosing(in).size() == 1
                 && !in.isAbstract()
-                && annotations.stream().anyMatch(each -> each.is("Configuration") || each.is(APPLICATION))
                 && annotations.stream()
                         .allMatch(each -> SpringTransactions.isUnconditional(module.qualified(each.type(), in)));
     }
 
     private static boolean scans(ProgramIndex module, Known application, Known setting) {
         String root = Names.parent(application.type().qualifiedName());
+        boolean isBelowRoot = setting.type().qualifiedName().startsWith(root + ".");
+        boolean hasDefaultScan = application.type().annotations().stream()
+                .noneMatch(each -> each.is("ComponentScan")
+                        || (each.is(APPLICATION) && !each.values().isEmpty()));
         return application.isSame(setting)
-                || (module.runTogether(application, setting)
-                        && setting.type().qualifiedName().startsWith(root + ".")
-                        && application.type().annotations().stream()
-                                .noneMatch(each -> each.is("ComponentScan")
-                                        || (each.is(APPLICATION)
-                                                && !each.values().isEmpty())));
+                || (module.runTogether(application, setting) && isBelowRoot && hasDefaultScan);
     }
 }

@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.spring;
 
-import dev.fencing.code.commit.Gap;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.commit.Gap;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.Placements;

@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.spring;
 
-import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.resolve.Member;

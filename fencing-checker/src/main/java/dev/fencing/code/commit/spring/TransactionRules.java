@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.spring;
 
-import dev.fencing.code.commit.state.Thrown;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.commit.state.Thrown;
 import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.Propagation;
 import dev.fencing.code.resolve.Member;

@@ -1,8 +1,9 @@
 package dev.fencing.code.commit.spring;
 
-import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.execution.Proxies;
 import dev.fencing.code.execution.TemplateSettings;
 import dev.fencing.code.execution.TransactionalAnnotation;
@@ -34,8 +35,18 @@ import java.util.stream.Collectors;
 /**
  * Decides which objects take part in Spring's transactions on the application's own pool. What Boot configures by
  * default does, unless the sources replace it.
+ *
+ * <pre>{@code
+ * jdbc.update(COMPLETE, id, epoch);                 // on the transaction's connection
+ * new JdbcTemplate(reportingPool).update(INSERT);   // commits by itself
+ * }</pre>
+ *
+ * <p>A check protects only the writes on its own connection. So an object counts only if it takes that from Spring, and
+ * can be traced to the application's pool. Any other gets an unknown connection, on which no transaction is ever known.
  */
 public final class Wiring {
+
+    private record Question(String name, Object subject) {}
 
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -44,7 +55,7 @@ public final class Wiring {
     private final List<Member> beans;
 
     private final boolean mayBatch;
-    private final Map<List<Object>, Boolean> answers = new HashMap<>();
+    private final Map<Question, Boolean> answers = new HashMap<>();
 
     Wiring(CallGraph graph, ExecutedSql sql) {
         this.graph = graph;
@@ -116,12 +127,15 @@ public final class Wiring {
                             .anyMatch(type -> Transactions.joins(type)
                                     || sql.declared().isRepository(type)
                                     || sql.declared().isMapper(type));
-            return looksUp
-                    && types.stream().noneMatch(StatementApis::hasOwnConnections)
-                    && !leavesTransaction(body.owner(call), body.targets(call))
-                    && (trusted || (origins.isPresent() && !isPoolReplaced()))
-                    && isUnwrapped(known)
-                    && (types.stream().noneMatch(SpringTransactions::needsAwarePool) || isAware(known));
+            if (!looksUp || types.stream().anyMatch(StatementApis::hasOwnConnections)) {
+                return false;
+            }
+            if (leavesTransaction(body.owner(call), body.targets(call))) {
+                return false;
+            }
+            boolean isOnOwnPool = trusted || (origins.isPresent() && !isPoolReplaced());
+            boolean needsAwarePool = types.stream().anyMatch(SpringTransactions::needsAwarePool);
+            return isOnOwnPool && isUnwrapped(known) && (!needsAwarePool || isAware(known));
         });
     }
 
@@ -173,16 +187,19 @@ public final class Wiring {
                     && body.targets(call).isEmpty()
                     && (StatementApis.opensConnection(body.owner(call), call.name())
                             || SpringTransactions.buildsPool(body.owner(call), call.name()));
-            if (isOwn
-                    || (made.stream().anyMatch(SpringTransactions::wrapsPool)
-                            && made.stream().noneMatch(SpringTransactions::isAwarePool))
-                    || (made.stream().anyMatch(SpringTransactions::isManager)
-                            && !SpringTransactions.isKnownManager(
-                                    made.get(0), !Entities.of(module).all().isEmpty()))) {
+            boolean isWrapper = made.stream().anyMatch(SpringTransactions::wrapsPool)
+                    && made.stream().noneMatch(SpringTransactions::isAwarePool);
+            if (isOwn || isWrapper || isUnknownManager(made)) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean isUnknownManager(List<String> hierarchy) {
+        return hierarchy.stream().anyMatch(SpringTransactions::isManager)
+                && !SpringTransactions.isKnownManager(
+                        hierarchy.get(0), !Entities.of(module).all().isEmpty());
     }
 
     /** Whether a setter gives a template, a manager or the factory of some sessions another pool. */
@@ -218,16 +235,20 @@ public final class Wiring {
                             ? name.equals(SpringTransactions.DEFAULT_MANAGER)
                             : chosen.stream()
                                     .allMatch(each -> each.method().name().equals(name)));
-            return isDefault
-                    && (all.isEmpty() || chosen.size() == 1)
-                    && chosen.stream()
-                            .flatMap(graph::results)
-                            .allMatch(each -> isOwnPool(each.member(), each.at())
-                                    && graph.body(each.member()).syntax().sources().ends(each.at()).stream()
-                                            .allMatch(Expression.New.class::isInstance))
+            boolean isAmbiguous = !all.isEmpty() && chosen.size() != 1;
+            if (!isDefault || isAmbiguous) {
+                return false;
+            }
+            return chosen.stream().flatMap(graph::results).allMatch(this::isCreatedOnOwnPool)
                     && !isPoolReplaced()
                     && SpringTransactions.MANAGER_SETTINGS.stream().noneMatch(this::mentions);
         });
+    }
+
+    private boolean isCreatedOnOwnPool(Mention manager) {
+        return isOwnPool(manager.member(), manager.at())
+                && graph.body(manager.member()).syntax().sources().ends(manager.at()).stream()
+                        .allMatch(Expression.New.class::isInstance);
     }
 
     public boolean isTemplateCall(TypedBody body, Expression.Call call) {
@@ -238,14 +259,16 @@ public final class Wiring {
     /** Returns the propagations that a template may have. */
     public Set<Propagation> propagations(Member member, Expression template, boolean trusted) {
         TemplateSettings.Settings settings = templates.of(member, template);
-        boolean isKnown = trusted
-                || (settings.isTraced()
-                        && !settings.isReadOnly()
-                        && isOwnManager("")
-                        && settings.managers().stream().allMatch(each -> isOwnPool(each.member(), each.at())));
-        return isKnown
+        return trusted || canWriteOwnPool(settings)
                 ? settings.propagations().stream().map(Propagation::named).collect(Collectors.toSet())
                 : Set.of(Propagation.UNKNOWN);
+    }
+
+    private boolean canWriteOwnPool(TemplateSettings.Settings settings) {
+        return settings.isTraced()
+                && !settings.isReadOnly()
+                && isOwnManager("")
+                && settings.managers().stream().allMatch(each -> isOwnPool(each.member(), each.at()));
     }
 
     private String typeOf(Mention use) {
@@ -253,12 +276,12 @@ public final class Wiring {
     }
 
     private boolean ask(String question, Member member, Expression code, Supplier<Boolean> answer) {
-        return ask(question, List.of(member, code.span()), answer);
+        return ask(question, new Position(member, code.span()), answer);
     }
 
     /** One question may ask another, which {@code computeIfAbsent} does not allow. */
     private boolean ask(String question, Object subject, Supplier<Boolean> answer) {
-        List<Object> key = List.of(question, subject);
+        Question key = new Question(question, subject);
         if (!answers.containsKey(key)) {
             answers.put(key, answer.get());
         }

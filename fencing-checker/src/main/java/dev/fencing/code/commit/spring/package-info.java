@@ -1,5 +1,6 @@
 /**
- * Spring's transactions: what the proxy of a method does, which exceptions roll back, and which objects use the transaction's connection. Start at {@code SpringModel}.
+ * Spring's transactions: what the proxy of a method does, which exceptions roll back, and which objects use the
+ * transaction's connection. Start at {@code SpringModel}.
  */
 @NullMarked
 package dev.fencing.code.commit.spring;

@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.state;
 
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
@@ -28,7 +28,8 @@ public record Frame(Call call, int context, Scope scope, List<String> checked, E
      * @param sites what any statement here stands for, because a caller has passed its SQL
      * @param callers the calls that have led here, which may have passed SQL
      */
-    public record Call(TypedBody body, int id, Tracked self, Optional<Span> root, Set<Site> sites, List<Position> callers) {}
+    public record Call(
+            TypedBody body, int id, Tracked self, Optional<Span> root, Set<Site> sites, List<Position> callers) {}
 
     /**
      * What depends on the callers.

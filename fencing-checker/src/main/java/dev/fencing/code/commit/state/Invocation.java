@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.state;
 
-import dev.fencing.code.commit.Position;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A call whose operands have been evaluated. */
-public record Invocation(Frame frame, Expression.Call call, Tracked receiver, List<Tracked> arguments, Set<Site> sites) {
+public record Invocation(
+        Frame frame, Expression.Call call, Tracked receiver, List<Tracked> arguments, Set<Site> sites) {
 
     public List<Tracked> operands() {
         return Stream.concat(Stream.of(receiver), arguments.stream()).toList();

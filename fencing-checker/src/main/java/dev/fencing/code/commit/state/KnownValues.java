@@ -12,7 +12,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Computes with the constants by which code learns whether a check has found its row. */
+/**
+ * Computes with the constants by which code learns whether a check has found its row.
+ *
+ * <pre>{@code
+ * if (count < 1) return;         // decided for 0 and for 1
+ * if (count < minimum) return;   // unknown, so both paths go on
+ * }</pre>
+ *
+ * <p>A known result removes a path, so one is given only where Java is certain to compute it.
+ */
 public final class KnownValues {
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,17})");

@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.state;
 
-import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.table.RowLock;
 import java.util.HashMap;
 import java.util.Map;

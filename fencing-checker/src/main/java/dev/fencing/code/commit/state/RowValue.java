@@ -24,7 +24,17 @@ public sealed interface RowValue {
      *
      * @param isAsRead whether it is what the query has returned, plus {@code added}
      */
-    record Column(int row, String attribute, boolean isAsRead, long added) implements OfRow {}
+    record Column(int row, String attribute, boolean isAsRead, long added) implements OfRow {
+
+        public boolean isUnchanged() {
+            return isAsRead && added == 0;
+        }
+
+        /** Whether it is greater than what the query has read from an attribute of a row. */
+        public boolean raises(int ofRow, String name) {
+            return row == ofRow && attribute.equals(name) && isAsRead && added > 0;
+        }
+    }
 
     /** A field of an object that the code has just made, and that has no row yet. */
     record OfNewObject() implements RowValue {}

@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.state;
 
-import dev.fencing.code.commit.Position;
 import dev.fencing.budget.Budget;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.tree.Span;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * @param marks what a {@code Goal} remembers about a path
  * @param position the last call or jump on one of the paths, for messages
  */
-public record State(Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark> marks, Optional<Position> position) {
+public record State(
+        Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark> marks, Optional<Position> position) {
 
     public static final State START = new State(Slots.NONE, Map.of(), Set.of(), Optional.empty());
 
@@ -219,7 +220,7 @@ public record State(Slots values, Map<ConnectionId, Transaction> transactions, S
 
     public Object key() {
         Budget.spend(100);
-        Map<ConnectionId, Object> key = new HashMap<>();
+        Map<ConnectionId, Transaction.Key> key = new HashMap<>();
         transactions.forEach((connection, each) -> key.put(connection, each.key()));
         return List.of(key, marks);
     }

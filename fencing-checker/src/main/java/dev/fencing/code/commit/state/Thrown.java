@@ -53,9 +53,11 @@ public record Thrown(String type, boolean exact, Source source, boolean unchecke
         boolean isOwn = module.type(other).isPresent();
         List<String> above = Exceptions.hierarchy(module, other);
         boolean mayBeAbove = !isOwn && !Exceptions.hierarchy(module, type).contains(Exceptions.THROWABLE);
+        boolean isRuledOutBySource = (source != Source.ANY && isOwn)
+                || (source == Source.DATABASE && PlainCalls.isOfBadValue(Exceptions.qualified(module, other)));
+        // A hierarchy that does not reach Throwable has an unknown part.
         boolean mayBeBelow = !exact
-                && !(source != Source.ANY && isOwn)
-                && !(source == Source.DATABASE && PlainCalls.isOfBadValue(Exceptions.qualified(module, other)))
+                && !isRuledOutBySource
                 && (above.contains(Exceptions.qualified(module, type)) || !above.contains(Exceptions.THROWABLE));
         return mayBeAbove || mayBeBelow;
     }

@@ -2,7 +2,6 @@ package dev.fencing.code.commit.state;
 
 import dev.fencing.budget.Budget;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -11,6 +10,14 @@ import java.util.stream.Stream;
 
 /**
  * An open transaction on one path.
+ *
+ * <pre>{@code
+ * invoices.insert(job);                        // a pending write, whose claim is unchecked
+ * if (jobs.complete(job) == 0) throw lost();   // the claim is held, which settles that write
+ * }</pre>
+ *
+ * <p>The order of the two does not matter, because both commit together. If the lock may have ended and the write has
+ * not, no later check can settle it.
  *
  * @param manual whether auto-commit is off, so that another transaction follows it
  * @param held the claims whose check has succeeded, and whose rows it still locks
@@ -38,6 +45,14 @@ public record Transaction(
             return new Pending(site, rest, needsLock || rest.size() < unchecked.size());
         }
     }
+
+    record Key(
+            boolean manual,
+            Set<ClaimId> held,
+            boolean rollbackOnly,
+            boolean failed,
+            boolean awaitsCheck,
+            Map<Integer, Set<LockedRow.Fact>> rows) {}
 
     public static Transaction begin(boolean manual) {
         return new Transaction(manual, Set.of(), Set.of(), false, false, Map.of());
@@ -117,9 +132,9 @@ public record Transaction(
     }
 
     /** Returns what keeps two paths apart. Which writes they have made does not, or each one would double the paths. */
-    List<Object> key() {
+    Key key() {
         Budget.spend(10L * rows.size());
-        return List.of(
+        return new Key(
                 manual,
                 held,
                 rollbackOnly,

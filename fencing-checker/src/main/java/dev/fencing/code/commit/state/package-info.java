@@ -1,5 +1,6 @@
 /**
- * What the interpreter knows on one path: the values of variables, and the open transactions with their checks, writes and locked rows. Start at {@code State}.
+ * What the interpreter knows on one path: the values of variables, and the open transactions with their checks, writes
+ * and locked rows. Start at {@code State}.
  */
 @NullMarked
 package dev.fencing.code.commit.state;

@@ -1,9 +1,9 @@
 package dev.fencing.code.commit.statements;
 
-import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.statements.ExecutedSql.Bound;
 import dev.fencing.code.commit.statements.ExecutedSql.Sql;
 import dev.fencing.code.entity.LateLocks;
@@ -33,7 +33,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the statements of the methods that a library implements, such as those of a repository or mapper. */
+/**
+ * Finds the statements of the methods that a library implements, such as those of a repository or mapper.
+ *
+ * <pre>{@code
+ * Optional<Job> findByIdAndEpoch(long id, long epoch);   // a claim check, if it is annotated to lock
+ * }</pre>
+ *
+ * <p>A query counts as a check only if it reaches the database. So one that a mapper's cache may answer, or that
+ * Hibernate may lock only after reading, is none.
+ */
 public final class DeclaredStatements {
 
     private record Text(ParsedSql text, SqlUse use) {}

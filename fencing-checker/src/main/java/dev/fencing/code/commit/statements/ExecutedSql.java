@@ -1,14 +1,14 @@
 package dev.fencing.code.commit.statements;
 
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.entity.LateLocks;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.ManagedEntities;
@@ -54,7 +54,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the statements that calls send to the database, and the operands that are bound to their parameters. */
+/**
+ * Finds the statements that calls send to the database, and the operands that are bound to their parameters.
+ *
+ * <pre>{@code
+ * jdbc.update(strict ? BY_ID_AND_EPOCH : BY_ID, parameters);   // two texts, so it is no claim check
+ * }</pre>
+ *
+ * <p>Every possible text is listed. One that cannot be read has an unknown role, which checks nothing and may commit.
+ */
 public final class ExecutedSql {
 
     /** One possible text of a statement. */
@@ -88,7 +96,8 @@ public final class ExecutedSql {
     private final Set<String> withoutClaimTables = new HashSet<>();
 
     /** {@code entities} declares the entities of the tables in {@code declarations}. */
-    public ExecutedSql(Declarations declarations, Declarations entities, MethodSummaries summaries, DeclaredSql declaredSql) {
+    public ExecutedSql(
+            Declarations declarations, Declarations entities, MethodSummaries summaries, DeclaredSql declaredSql) {
         this.module = declaredSql.module();
         this.graph = CallGraph.of(module);
         this.declarations = declarations;
@@ -110,15 +119,22 @@ public final class ExecutedSql {
             }
             String owner = body.owner(call);
             List<Operation> operations = body.operations(call);
-            return operations.stream().anyMatch(StatementApis::sends)
+            boolean isKnownToSend = operations.isEmpty()
+                    ? StatementApis.sends(owner, call.name())
+                    : operations.stream().anyMatch(StatementApis::sends);
+            return isKnownToSend
                     || declared.isRepository(owner)
                     || declared.isMapper(owner)
-                    || (operations.isEmpty() && StatementApis.sends(owner, call.name()))
-                    || (!body.member().isCompiled()
-                            && StatementApis.mayExecute(call.name())
-                            && !isContainer(body.type(body.receiver(call)))
-                            && body(body.member()).executed().containsKey(call.span()));
+                    || executesBuiltStatement(body, call);
         });
+    }
+
+    /** Whether a call ends a chain such as {@code jdbc.sql(…).param(id).update()}, which only its values show. */
+    private boolean executesBuiltStatement(TypedBody body, Expression.Call call) {
+        return !body.member().isCompiled()
+                && StatementApis.mayExecute(call.name())
+                && !isContainer(body.type(body.receiver(call)))
+                && body(body.member()).executed().containsKey(call.span());
     }
 
     /** Streams and optionals have a {@code map} too, for which no method needs evaluating. */
@@ -186,7 +202,8 @@ public final class ExecutedSql {
 
     /** Whether a library generates an insert into a claim table for a call, if the object that it is given is new. */
     public boolean savesJob(TypedBody body, Expression.Call call) {
-        return (ManagedEntities.onlyInserts(call.name()) || ManagedEntities.insertsOrUpdates(call.name()))
+        boolean mayInsert = ManagedEntities.onlyInserts(call.name()) || ManagedEntities.insertsOrUpdates(call.name());
+        return mayInsert
                 && call.arguments().size() == 1
                 && jobTableOf(body.type(call.arguments().get(0)).content().name())
                         .isPresent()
@@ -374,16 +391,15 @@ public final class ExecutedSql {
     private boolean isOnlySource(Invocation call, SqlUse use, Expression object) {
         TypedBody body = call.body();
         Span whole = call.span();
-        return graph.isApplication(body.type(object).name())
-                && whole.contains(object.span())
-                && whole.contains(use.at())
-                && Trees.find(call.call(), Expression.Conditional.class)
-                        .noneMatch(each -> each.span().contains(object.span()))
-                && Trees.chain(call.call()).stream()
-                                .filter(step ->
-                                        body.operations(step).stream().anyMatch(Operation.Binds.class::isInstance))
-                                .count()
-                        < 2;
+        boolean isOneExpression = whole.contains(object.span()) && whole.contains(use.at());
+        if (!graph.isApplication(body.type(object).name()) || !isOneExpression) {
+            return false;
+        }
+        boolean isConditional = Trees.find(call.call(), Expression.Conditional.class)
+                .anyMatch(each -> each.span().contains(object.span()));
+        Stream<Expression.Call> binders = Trees.chain(call.call()).stream()
+                .filter(step -> body.operations(step).stream().anyMatch(Operation.Binds.class::isInstance));
+        return !isConditional && binders.count() < 2;
     }
 
     Bound bound(Tracked value, String type, StatementRole.Bind parameter, SqlUse.Bound bound) {

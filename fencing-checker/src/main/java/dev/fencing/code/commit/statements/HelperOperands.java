@@ -1,10 +1,10 @@
 package dev.fencing.code.commit.statements;
 
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Identity;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.state.Frame;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.State;
 import dev.fencing.code.models.builders.QueryBuilderModel;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;

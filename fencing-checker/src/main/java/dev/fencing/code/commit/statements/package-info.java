@@ -1,6 +1,4 @@
-/**
- * Finds the SQL that a call sends, and the operands that are bound to it. Start at {@code ExecutedSql}.
- */
+/** Finds the SQL that a call sends, and the operands that are bound to it. Start at {@code ExecutedSql}. */
 @NullMarked
 package dev.fencing.code.commit.statements;
 
