@@ -29,7 +29,7 @@ final class ReleasedCommandsTest {
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = "FIRST")
     void everyCommandKeepsItsExitCode(Release release, @TempDir Path folder) throws Exception {
-        FileSystemUtils.copyRecursively(release.file("project"), folder);
+        release.copy("project", folder);
         try (Connection live = DriverManager.getConnection("jdbc:h2:" + folder + "/live", "operator", "secret");
                 Statement sql = live.createStatement()) {
             for (String script : List.of("schema-h2.sql", "application.sql", "marks-h2.sql")) {
@@ -56,7 +56,7 @@ final class ReleasedCommandsTest {
     @EnumSource(names = {"SEVENTH", "EIGHTH", "NINTH", "TENTH"})
     void aBaselineOfStoredStatementsAndUnexplainedCallsStillAcceptsThem(Release release, @TempDir Path folder)
             throws IOException {
-        FileSystemUtils.copyRecursively(release.file("indirect"), folder);
+        release.copy("indirect", folder);
         Javac.withoutChecks(folder.resolve("classes"), List.of(folder.resolve("library/Database.java")));
         String[] check =
                 "check --tables=ledger:-:TRANSACTION --class-path=classes --fail-on=warning src".split(" ", -1);

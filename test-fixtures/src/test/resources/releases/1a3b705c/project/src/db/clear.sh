@@ -1,2 +1,0 @@
-#!/bin/sh
-psql -c "DELETE FROM inventory"

@@ -1,3 +1,0 @@
-<databaseChangeLog>
-  <changeSet id="1" author="team">
-</databaseChangeLog>

@@ -1,2 +1,0 @@
-databaseChangeLog:
-- includeAll: {path: changes}
