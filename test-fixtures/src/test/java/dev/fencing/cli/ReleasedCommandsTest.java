@@ -25,9 +25,9 @@ import org.springframework.util.FileSystemUtils;
 @Tag("slow")
 final class ReleasedCommandsTest {
 
-    /** Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. */
+    /** Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. The eleventh release has the same files as the tenth. */
     @ParameterizedTest
-    @EnumSource(mode = Mode.EXCLUDE, names = "FIRST")
+    @EnumSource(mode = Mode.EXCLUDE, names = {"FIRST", "ELEVENTH"})
     void everyCommandKeepsItsExitCode(Release release, @TempDir Path folder) throws Exception {
         release.copy("project", folder);
         try (Connection live = DriverManager.getConnection("jdbc:h2:" + folder + "/live", "operator", "secret");
