@@ -19,15 +19,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
-import org.springframework.util.FileSystemUtils;
 
 /** Command lines that a release accepted still run, and end with the same exit code. */
 @Tag("slow")
 final class ReleasedCommandsTest {
 
-    /** Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. The eleventh release has the same files as the tenth. */
+    /**
+     * Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. The
+     * eleventh release has the same files as the tenth.
+     */
     @ParameterizedTest
-    @EnumSource(mode = Mode.EXCLUDE, names = {"FIRST", "ELEVENTH"})
+    @EnumSource(
+            mode = Mode.EXCLUDE,
+            names = {"FIRST", "ELEVENTH"})
     void everyCommandKeepsItsExitCode(Release release, @TempDir Path folder) throws Exception {
         release.copy("project", folder);
         try (Connection live = DriverManager.getConnection("jdbc:h2:" + folder + "/live", "operator", "secret");
