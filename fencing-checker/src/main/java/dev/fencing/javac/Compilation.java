@@ -113,7 +113,7 @@ final class Compilation {
 
     /** Tests may write fenced tables freely. */
     private boolean isSkipped(CompilationUnitTree unit, VisitorState state) throws IOException {
-        if (Options.checksTests(state.errorProneOptions().getFlags())) {
+        if (CompilerOptions.checksTests(state.errorProneOptions().getFlags())) {
             return false;
         } else if (state.errorProneOptions().isTestOnlyTarget()) {
             return true;
@@ -163,7 +163,7 @@ final class Compilation {
         List<SourceFile> sorted =
                 files.stream().sorted(Comparator.comparing(SourceFile::path)).toList();
         SearchPaths paths = new SearchPaths(context.get(JavaFileManager.class));
-        Dependencies dependencies = Dependencies.read(paths.dependencies());
+        IndexedDependencies dependencies = IndexedDependencies.read(paths.dependencies());
         RetainedClasses retained = new RetainedClasses(context, sorted);
         Outside outside = new ClassPath(
                 JavacElements.instance(context),
@@ -180,18 +180,18 @@ final class Compilation {
                 sorted,
                 outside,
                 List.of(),
-                Options.sqlParser(state.errorProneOptions().getFlags()));
+                CompilerOptions.sqlParser(state.errorProneOptions().getFlags()));
         ProgramIndex program = ConfiguredModule.index(module);
         Naming naming = CompilerNaming.of(program.outside(), paths);
         MappedTables.configure(program, naming.prefixes(), table -> false);
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
-                .and(Options.declared(state.errorProneOptions().getFlags()));
+                .and(CompilerOptions.declared(state.errorProneOptions().getFlags()));
         Declarations all = naming.apply(dependencies.tables().and(own), List.of());
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
         baseline = CompilerBaseline.load(
-                flags.get(Options.BASELINE),
-                flags.get(Options.ROOT),
+                flags.get(CompilerOptions.BASELINE),
+                flags.get(CompilerOptions.ROOT),
                 sorted.stream().map(each -> URI.create(each.path())).toList(),
                 all);
         IndexFiles index = new IndexFiles(context, paths);

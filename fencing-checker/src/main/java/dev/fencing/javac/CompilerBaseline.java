@@ -111,9 +111,10 @@ final class CompilerBaseline {
         if (configured.isPresent()) {
             folders.add(workingDirectory);
         }
-        Optional<List<Path>> roots = root.map(name -> List.of(require(Options.ROOT, name, List.of(workingDirectory))));
+        Optional<List<Path>> roots =
+                root.map(name -> List.of(require(CompilerOptions.ROOT, name, List.of(workingDirectory))));
         return configured
-                .map(name -> require(Options.BASELINE, name, folders))
+                .map(name -> require(CompilerOptions.BASELINE, name, folders))
                 .or(() -> find(BaselineFile.DEFAULT_NAME, folders))
                 .map(file -> new CompilerBaseline(
                         BaselineFile.load(file, PRUNE),

@@ -38,7 +38,7 @@ final class RetainedClasses {
     private final JavacElements elements;
     private final boolean hasSourcePath;
     private final Set<String> compiledSources = new HashSet<>();
-    private final List<ClassFile> candidates = new ArrayList<>();
+    private final List<ClassFileNames> candidates = new ArrayList<>();
 
     RetainedClasses(Context context, List<SourceFile> compiled) throws IOException {
         this.files = context.get(JavaFileManager.class);
@@ -51,8 +51,8 @@ final class RetainedClasses {
             file.types().forEach(type -> compiledTypes.add(type.qualifiedName()));
         }
         for (Path output : paths.of(StandardLocation.CLASS_OUTPUT)) {
-            for (Path path : ClassFile.below(output)) {
-                ClassFile file = ClassFile.read(output, path);
+            for (Path path : ClassFileNames.below(output)) {
+                ClassFileNames file = ClassFileNames.read(output, path);
                 if (!compiledTypes.contains(file.topLevelName())) {
                     candidates.add(file);
                 }
@@ -71,7 +71,9 @@ final class RetainedClasses {
     }
 
     List<String> entities() {
-        return matching(ClassFile::mayBeEntity).map(ClassFile::qualifiedName).toList();
+        return matching(ClassFileNames::mayBeEntity)
+                .map(ClassFileNames::qualifiedName)
+                .toList();
     }
 
     boolean hasClaimStatements() {
@@ -98,12 +100,12 @@ final class RetainedClasses {
         });
     }
 
-    private Stream<ClassFile> matching(Predicate<ClassFile> wanted) {
+    private Stream<ClassFileNames> matching(Predicate<ClassFileNames> wanted) {
         return candidates.stream().filter(wanted).filter(this::isCurrent);
     }
 
     /** A class is a leftover if its source file is gone, or is being compiled and no longer defines it. */
-    private boolean isCurrent(ClassFile file) {
+    private boolean isCurrent(ClassFileNames file) {
         String source = type(file.topLevelName())
                 .map(type -> type.sourcefile)
                 .map(recorded -> sourceName(file.packageName(), recorded.getName()))
@@ -119,7 +121,7 @@ final class RetainedClasses {
         }
     }
 
-    private Optional<SourceFile> signature(ClassFile file) {
+    private Optional<SourceFile> signature(ClassFileNames file) {
         if (file.isPackageInfo()) {
             return Optional.ofNullable(elements.getPackageElement(file.packageName()))
                     .map(found -> new SourceFile(

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The step from an operand of a call into the code that the call runs. */
-record CallSteps(ForeignFlow flow, Place site) {
+record CallSteps(ForeignFlow flow, SearchPlace site) {
 
     /** Follows the object from an argument, or from the receiver. */
     void given(int position) {
@@ -42,9 +42,9 @@ record CallSteps(ForeignFlow flow, Place site) {
     }
 
     /** Calls a closure, or the methods of an object that are named {@code name}, with the object as an argument. */
-    void invoke(Place function, Predicate<String> name, IntPredicate positions) {
+    void invoke(SearchPlace function, Predicate<String> name, IntPredicate positions) {
         flow.frames.invoke(function, site);
-        Frame frame = function.frame();
+        SearchFrame frame = function.frame();
         if (function.at() instanceof Expression.Lambda lambda) {
             pass(frame, lambda.parameters(), positions);
         } else if (function.at() instanceof Expression.New made) {
@@ -73,7 +73,7 @@ record CallSteps(ForeignFlow flow, Place site) {
         }
     }
 
-    private void pass(Frame frame, List<Parameter> parameters, IntPredicate positions) {
+    private void pass(SearchFrame frame, List<Parameter> parameters, IntPredicate positions) {
         IntStream.range(0, parameters.size())
                 .filter(positions)
                 .forEach(i -> new Steps(flow).pass(frame, parameters, i));
@@ -174,7 +174,7 @@ record CallSteps(ForeignFlow flow, Place site) {
         if (position == TypedBody.RECEIVER) {
             return;
         }
-        Frame frame = site.frame();
+        SearchFrame frame = site.frame();
         String type = isDelegation() ? frame.member().className() : frame.body().owner(site.call());
         Optional<Known> source = flow.module.type(type);
         source.ifPresent(any -> flow.holders.add(type));

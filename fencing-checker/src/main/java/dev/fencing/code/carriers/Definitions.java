@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 record Definitions(ForeignFlow flow) {
 
     /** Returns none if the object is made here, or comes from code that is not in view. */
-    List<Place> of(Place place) {
+    List<SearchPlace> of(SearchPlace place) {
         Budget.spend(50);
-        Frame frame = place.frame();
+        SearchFrame frame = place.frame();
         BodySyntax syntax = frame.syntax();
         Optional<LocalVariable> variable = syntax.variable(place.at());
         List<Expression> operands = syntax.sources().operands(place.at());
@@ -50,7 +50,7 @@ record Definitions(ForeignFlow flow) {
                 .toList();
     }
 
-    List<Place> of(KnownField field) {
+    List<SearchPlace> of(KnownField field) {
         Stream<Mention> initial = flow.graph.members(field.in().file()).stream()
                 .filter(member -> member.field().isPresent() && member.equals(Member.of(field)))
                 .flatMap(member ->
@@ -62,9 +62,9 @@ record Definitions(ForeignFlow flow) {
     }
 
     /** Returns the reads of a field, also through a generated getter. */
-    Stream<Place> reads(KnownField field) {
+    Stream<SearchPlace> reads(KnownField field) {
         String name = field.field().name();
-        Stream<Place> generated = Stream.of(name, "get" + Names.capitalize(name))
+        Stream<SearchPlace> generated = Stream.of(name, "get" + Names.capitalize(name))
                 .flatMap(flow.module.mentions()::find)
                 .filter(use -> use.at() instanceof Expression.Call || use.at() instanceof Expression.Reference)
                 .map(flow.frames::open)
@@ -75,8 +75,8 @@ record Definitions(ForeignFlow flow) {
         return Stream.concat(new Usages(flow.module).reads(field).map(flow.frames::open), generated);
     }
 
-    private Stream<Place> passed(Place name) {
-        Frame frame = name.frame();
+    private Stream<SearchPlace> passed(SearchPlace name) {
+        SearchFrame frame = name.frame();
         int position = flow.graph.parameter(new Mention(frame.member(), name.at()));
         if (position < 0) {
             // handlers.forEach(handler -> ...)

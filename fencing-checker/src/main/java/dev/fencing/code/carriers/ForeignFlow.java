@@ -29,14 +29,14 @@ public final class ForeignFlow {
     final ProgramIndex module;
     final CallGraph graph;
     final Frames frames;
-    final Holders holders;
+    final SeenHolders holders;
     final Stores stores;
-    final Fences fences;
+    final FenceQuestions fences;
 
-    private final Place start;
+    private final SearchPlace start;
     private final Predicate<Span> judged;
-    private final Set<Place> seen = new HashSet<>();
-    private final Set<Map.Entry<Place, Integer>> inputs = new HashSet<>();
+    private final Set<SearchPlace> seen = new HashSet<>();
+    private final Set<Map.Entry<SearchPlace, Integer>> inputs = new HashSet<>();
     private final Deque<Runnable> pending = new ArrayDeque<>();
     private Optional<Member> presenter = Optional.empty();
 
@@ -44,11 +44,11 @@ public final class ForeignFlow {
      * Prepares a search. It ends at the expressions of the same member for which {@code judged} holds, because they
      * have a finding or a search of their own.
      */
-    public ForeignFlow(ProgramIndex module, Fences fences, Mention start, Predicate<Span> judged) {
+    public ForeignFlow(ProgramIndex module, FenceQuestions fences, Mention start, Predicate<Span> judged) {
         this.module = module;
         this.graph = CallGraph.of(module);
         this.frames = new Frames(graph);
-        this.holders = new Holders(module);
+        this.holders = new SeenHolders(module);
         this.fences = fences;
         this.start = frames.open(start);
         this.judged = judged;
@@ -74,7 +74,7 @@ public final class ForeignFlow {
     }
 
     /** Notes that the value of an expression may be the object, or lead to it. */
-    void reach(Place place) {
+    void reach(SearchPlace place) {
         Budget.spend(50);
         if ((Lambdas.isClosure(place.at()) || isCreation(place) || holders.mayHold(place.type())) && isNew(place)) {
             later(() -> {
@@ -90,7 +90,7 @@ public final class ForeignFlow {
     }
 
     /** A method reference may lead back to itself, as in {@code next = next::accept}. */
-    boolean isFirstInput(Place reference, int input) {
+    boolean isFirstInput(SearchPlace reference, int input) {
         return inputs.add(Map.entry(reference, input)) && !isJudged(reference);
     }
 
@@ -103,23 +103,23 @@ public final class ForeignFlow {
         return Permissions.of(module).rights(member).claims();
     }
 
-    private boolean isNew(Place place) {
+    private boolean isNew(SearchPlace place) {
         return seen.add(place) && !isClaimMethod(place.frame().member()) && !isJudged(place);
     }
 
-    private boolean isJudged(Place place) {
+    private boolean isJudged(SearchPlace place) {
         return isAtStart(place) && judged.test(place.at().span());
     }
 
-    private boolean isAtStart(Place place) {
+    private boolean isAtStart(SearchPlace place) {
         return place.frame().member().equals(start.frame().member());
     }
 
-    private static boolean isCreation(Place place) {
+    private static boolean isCreation(SearchPlace place) {
         return place.at() instanceof Expression.Call call && call.name().equals(BodySyntax.CONSTRUCTOR);
     }
 
-    private void judge(Place place) {
+    private void judge(SearchPlace place) {
         if (!Lambdas.isClosure(place.at()) && holders.mayBeObject(place.type())) {
             if (onlyReadsData(place)) {
                 holders.addForeign(place.type());
@@ -130,7 +130,7 @@ public final class ForeignFlow {
     }
 
     /** Most uses are like {@code job.id()}, and each would cost an evaluation of the whole member. */
-    private boolean onlyReadsData(Place place) {
+    private boolean onlyReadsData(SearchPlace place) {
         TypedBody body = place.frame().body();
         EpochObjects objects = new EpochObjects(module);
         if (!(body.syntax().parent(place.at()).orElse(null) instanceof Expression.Call call)
@@ -147,9 +147,9 @@ public final class ForeignFlow {
                 .isPresent();
     }
 
-    private void evaluate(Place place) {
-        Frame frame = place.frame();
-        Fences.Use use = fences.given(frame.body(), place.at().span());
+    private void evaluate(SearchPlace place) {
+        SearchFrame frame = place.frame();
+        FenceQuestions.Use use = fences.given(frame.body(), place.at().span());
         if (use.presented().stream().anyMatch(at -> !(isAtStart(place) && judged.test(at)))) {
             presentedIn(frame.member());
         }

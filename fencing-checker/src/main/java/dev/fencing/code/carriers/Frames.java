@@ -13,33 +13,33 @@ import java.util.Set;
 final class Frames {
 
     private final CallGraph graph;
-    private final Map<Frame, Set<Place>> callers = new HashMap<>();
-    private final Map<Place, Set<Place>> invokers = new HashMap<>();
+    private final Map<SearchFrame, Set<SearchPlace>> callers = new HashMap<>();
+    private final Map<SearchPlace, Set<SearchPlace>> invokers = new HashMap<>();
     private int size;
 
     Frames(CallGraph graph) {
         this.graph = graph;
     }
 
-    Frame open(Member member) {
-        return new Frame(graph.body(member), true);
+    SearchFrame open(Member member) {
+        return new SearchFrame(graph.body(member), true);
     }
 
-    Place open(Mention use) {
+    SearchPlace open(Mention use) {
         return open(use.member()).at(use.at());
     }
 
-    Frame enter(Member target, Place call) {
-        Frame frame = new Frame(graph.body(target), false);
+    SearchFrame enter(Member target, SearchPlace call) {
+        SearchFrame frame = new SearchFrame(graph.body(target), false);
         add(callers, frame, call);
         return frame;
     }
 
-    void invoke(Place closure, Place call) {
+    void invoke(SearchPlace closure, SearchPlace call) {
         add(invokers, closure, call);
     }
 
-    List<Place> callers(Frame frame) {
+    List<SearchPlace> callers(SearchFrame frame) {
         if (!frame.isOpen()) {
             return List.copyOf(callers.getOrDefault(frame, Set.of()));
         }
@@ -51,7 +51,7 @@ final class Frames {
     /**
      * Returns where the result of a closure goes. One that has not been given the object holds it, like a container.
      */
-    List<Place> results(Place closure) {
+    List<SearchPlace> results(SearchPlace closure) {
         return List.copyOf(invokers.getOrDefault(closure, Set.of(closure)));
     }
 
@@ -60,7 +60,7 @@ final class Frames {
         return size;
     }
 
-    private <K> void add(Map<K, Set<Place>> calls, K callee, Place call) {
+    private <K> void add(Map<K, Set<SearchPlace>> calls, K callee, SearchPlace call) {
         if (calls.computeIfAbsent(callee, any -> new LinkedHashSet<>()).add(call)) {
             size++;
         }

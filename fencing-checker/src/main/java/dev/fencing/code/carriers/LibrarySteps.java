@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * The step through a call without source. Unless the tables say otherwise, a library may return what it is given, and
  * pass it to each callback of the call.
  */
-record LibrarySteps(ForeignFlow flow, Place site) {
+record LibrarySteps(ForeignFlow flow, SearchPlace site) {
 
     void fromReceiver() {
         Expression.Call call = site.call();
@@ -43,7 +43,7 @@ record LibrarySteps(ForeignFlow flow, Place site) {
         if (position >= call.arguments().size() && !site.frame().syntax().isReference(call)) {
             return;
         }
-        Place argument =
+        SearchPlace argument =
                 site.to(call.arguments().get(Math.min(position, call.arguments().size() - 1)));
         boolean isStatic = site.frame().types().isStatic(call);
         boolean isContainer = site.receiver().type().isContainer();
@@ -55,7 +55,7 @@ record LibrarySteps(ForeignFlow flow, Place site) {
             return;
         } else if (Containers.keepsArgument(call.name()) || (!isStatic && !isContainer && isDeclaredForIt())) {
             // Collections.addAll(list, job)
-            Stream<Place> changed = isStatic && call.receiver().isPresent()
+            Stream<SearchPlace> changed = isStatic && call.receiver().isPresent()
                     ? site.arguments()
                             .filter(each ->
                                     !each.equals(argument) && each.type().isContainer())
@@ -116,7 +116,7 @@ record LibrarySteps(ForeignFlow flow, Place site) {
     private boolean passToCallbacks() {
         CallSteps steps = new CallSteps(flow, site);
         boolean known = false;
-        for (Place argument : site.arguments().toList()) {
+        for (SearchPlace argument : site.arguments().toList()) {
             Targets.Found found = new Targets(flow).of(argument);
             found.closures().forEach(each -> steps.invoke(each, any -> true, any -> true));
             List<Member> methods = found.classes().stream()
@@ -130,7 +130,7 @@ record LibrarySteps(ForeignFlow flow, Place site) {
     }
 
     /** {@code pool.submit(task)} and {@code task.start()} */
-    private void runTasks(Place object) {
+    private void runTasks(SearchPlace object) {
         StaticType type = object.type();
         Stream.of(type, type.content())
                 .flatMap(each -> flow.holders.classesOf(each).stream())

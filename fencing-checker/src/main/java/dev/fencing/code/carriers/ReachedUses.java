@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the uses of a variable that may see one of its values. */
-record ReachedUses(BodySyntax syntax, Holders holders) {
+record ReachedUses(BodySyntax syntax, SeenHolders holders) {
 
     Stream<Expression> of(Object declaration, Span definition) {
         List<Expression> uses = syntax.uses(declaration);

@@ -23,8 +23,8 @@ import java.util.Set;
 /** The step from an expression to those that take its value, for each of Java's forms. */
 record Steps(ForeignFlow flow) {
 
-    void from(Place place) {
-        Frame frame = place.frame();
+    void from(SearchPlace place) {
+        SearchFrame frame = place.frame();
         BodySyntax syntax = frame.syntax();
         Object parent = syntax.container(place.at()).orElse(null);
         if (place.equals(frame.self())) {
@@ -54,7 +54,7 @@ record Steps(ForeignFlow flow) {
     }
 
     /** Gives the object to the parameter that takes an argument. */
-    void pass(Frame frame, List<Parameter> parameters, int position) {
+    void pass(SearchFrame frame, List<Parameter> parameters, int position) {
         if (!parameters.isEmpty()) {
             Parameter parameter = parameters.get(Math.min(position, parameters.size() - 1));
             define(frame, parameter, parameter.span());
@@ -65,16 +65,16 @@ record Steps(ForeignFlow flow) {
         pass(flow.frames.open(listener), listener.method().parameters(), 0);
     }
 
-    void define(Frame frame, Object declaration, Span at) {
+    void define(SearchFrame frame, Object declaration, Span at) {
         new ReachedUses(frame.syntax(), flow.holders).of(declaration, at).forEach(use -> flow.reach(frame.at(use)));
     }
 
-    private void assign(Place value, Object declaration) {
+    private void assign(SearchPlace value, Object declaration) {
         define(value.frame(), declaration, value.at().span());
     }
 
-    private void intoExpression(Place place, Expression outer) {
-        Place next = place.to(outer);
+    private void intoExpression(SearchPlace place, Expression outer) {
+        SearchPlace next = place.to(outer);
         if (outer instanceof Expression.Call call) {
             // The receiver is no argument, so its position is -1.
             new CallSteps(flow, next).given(BodySyntax.position(call.arguments(), place.at()));
@@ -96,14 +96,14 @@ record Steps(ForeignFlow flow) {
         }
     }
 
-    private void store(Place value, Expression target) {
+    private void store(SearchPlace value, Expression target) {
         Optional<LocalVariable> variable = value.frame().syntax().variable(target);
         if (variable.isPresent()) {
             assign(value, variable.get().declaration());
         } else if (target instanceof Expression.Element element) {
             flow.stores.into(value.to(element.array()));
         } else {
-            Place access = value.to(target);
+            SearchPlace access = value.to(target);
             access.field()
                     .ifPresentOrElse(
                             field -> flow.stores.inField(access.receiver(), field),
@@ -111,13 +111,13 @@ record Steps(ForeignFlow flow) {
         }
     }
 
-    private void readField(Place access) {
+    private void readField(SearchPlace access) {
         if (access.field().map(flow.holders::has).orElse(true)) {
             flow.reach(access);
         }
     }
 
-    private void ofSelf(Frame frame) {
+    private void ofSelf(SearchFrame frame) {
         for (Expression each : frame.syntax().expressions()) {
             Budget.spend(5);
             if (each instanceof Expression.Call call && call.receiver().isEmpty()) {
@@ -129,11 +129,11 @@ record Steps(ForeignFlow flow) {
         }
     }
 
-    private void match(Frame frame, List<Statement.Case> cases) {
+    private void match(SearchFrame frame, List<Statement.Case> cases) {
         cases.forEach(each -> each.labels().forEach(label -> match(frame, label)));
     }
 
-    private void match(Frame frame, Expression label) {
+    private void match(SearchFrame frame, Expression label) {
         if (!(label instanceof Expression.TypePattern pattern)) {
             return;
         }
@@ -151,7 +151,7 @@ record Steps(ForeignFlow flow) {
         }
     }
 
-    private void returnFrom(Frame frame, Object function) {
+    private void returnFrom(SearchFrame frame, Object function) {
         BodySyntax syntax = frame.syntax();
         Object code = function instanceof Method
                 ? syntax.container(function).flatMap(syntax::container).orElse(function)
@@ -178,7 +178,7 @@ record Steps(ForeignFlow flow) {
     }
 
     /** Whether the value analysis judges the result at this call, where it also knows the arguments. */
-    private boolean knowsResult(Place call) {
+    private boolean knowsResult(SearchPlace call) {
         return !call.frame().syntax().isReference(call.call())
                 && new EpochObjects(flow.module).carries(call.type())
                 && call.frame()

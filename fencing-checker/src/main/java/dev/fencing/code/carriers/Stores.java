@@ -32,11 +32,11 @@ final class Stores {
         seen.clear();
     }
 
-    void into(Place container) {
+    void into(SearchPlace container) {
         change(container, Optional.empty());
     }
 
-    void inField(Place object, KnownField field) {
+    void inField(SearchPlace object, KnownField field) {
         flow.holders.add(field);
         if (field.isStatic()) {
             everywhere(field);
@@ -71,7 +71,7 @@ final class Stores {
     }
 
     /** {@code inner} is the field of the changed object that leads on, unless that object is a library's. */
-    private void change(Place object, Optional<KnownField> inner) {
+    private void change(SearchPlace object, Optional<KnownField> inner) {
         if (seen.add(List.of(object, inner.map(KnownField::qualifiedName)))) {
             flow.later(() -> apply(object, inner));
         }
@@ -93,8 +93,8 @@ final class Stores {
                 .forEach(flow::reach);
     }
 
-    private void apply(Place object, Optional<KnownField> inner) {
-        Frame frame = object.frame();
+    private void apply(SearchPlace object, Optional<KnownField> inner) {
+        SearchFrame frame = object.frame();
         Optional<KnownField> field = object.field();
         if (inner.isEmpty() && flow.module.type(object.type().name()).isPresent()) {
             // The class extends a library's container.
@@ -110,7 +110,8 @@ final class Stores {
             ofField(object, field.get(), inner);
         } else {
             frame.syntax().usesOf(object.at()).forEach(use -> flow.reach(frame.at(use)));
-            List<Place> earlier = field.isPresent() ? List.of(object.receiver()) : new Definitions(flow).of(object);
+            List<SearchPlace> earlier =
+                    field.isPresent() ? List.of(object.receiver()) : new Definitions(flow).of(object);
             earlier.forEach(each -> change(each, inner));
             if (earlier.isEmpty() && frame.types().builtBy(object.at()).isEmpty()) {
                 inner.ifPresent(this::everywhere);
@@ -118,13 +119,13 @@ final class Stores {
         }
     }
 
-    private void ofSelf(Frame frame, Optional<KnownField> inner) {
+    private void ofSelf(SearchFrame frame, Optional<KnownField> inner) {
         if (frame.isOpen()) {
             inner.ifPresent(this::everywhere);
             return;
         }
         flow.reach(frame.self());
-        for (Place site : flow.frames.callers(frame)) {
+        for (SearchPlace site : flow.frames.callers(frame)) {
             if (site.call().name().equals(BodySyntax.CONSTRUCTOR)) {
                 flow.reach(site);
             } else if (site.call().name().equals(frame.member().method().name())
@@ -137,8 +138,8 @@ final class Stores {
         }
     }
 
-    private void ofField(Place access, KnownField field, Optional<KnownField> inner) {
-        List<Place> values = new Definitions(flow).of(field);
+    private void ofField(SearchPlace access, KnownField field, Optional<KnownField> inner) {
+        List<SearchPlace> values = new Definitions(flow).of(field);
         boolean isOwned = !values.isEmpty() && values.stream().allMatch(each -> each.at() instanceof Expression.New);
         if (inner.isPresent() && !isOwned) {
             everywhere(inner.get());

@@ -27,10 +27,10 @@ record Targets(ForeignFlow flow) {
      * @param classes with their supertypes
      * @param isComplete whether each definition of the value was found, so that its type did not have to decide
      */
-    record Found(Set<Place> closures, Set<String> classes, boolean isComplete) {}
+    record Found(Set<SearchPlace> closures, Set<String> classes, boolean isComplete) {}
 
-    Found of(Place value) {
-        Set<Place> closures = new LinkedHashSet<>();
+    Found of(SearchPlace value) {
+        Set<SearchPlace> closures = new LinkedHashSet<>();
         Set<String> classes = new LinkedHashSet<>();
         StaticType type = typeOf(value);
         if (!Lambdas.isClosure(value.at())
@@ -40,8 +40,8 @@ record Targets(ForeignFlow flow) {
         }
         boolean isComplete = true;
         boolean isResult = false;
-        Worklist<Place> pending = Worklist.of(List.of(value));
-        for (Place next : pending) {
+        Worklist<SearchPlace> pending = Worklist.of(List.of(value));
+        for (SearchPlace next : pending) {
             if (Lambdas.isClosure(next.at()) || isLocalClass(next)) {
                 closures.add(next);
             }
@@ -55,7 +55,7 @@ record Targets(ForeignFlow flow) {
                 classes.addAll(flow.module.withSupertypes(next.frame().body().owner(next.call())));
             } else if (!Lambdas.isClosure(next.at())
                     && !Containers.isValue(next.type().name())) {
-                List<Place> earlier = new Definitions(flow).of(next);
+                List<SearchPlace> earlier = new Definitions(flow).of(next);
                 isComplete &= !earlier.isEmpty() || isEmpty(next);
                 Stream.concat(earlier.stream(), contents(next)).forEach(pending::add);
             }
@@ -76,7 +76,7 @@ record Targets(ForeignFlow flow) {
         return new Found(closures, classes, isComplete);
     }
 
-    Stream<Place> localSubclasses(String type) {
+    Stream<SearchPlace> localSubclasses(String type) {
         return flow.module.implementations().localUses(type).map(flow.frames::open);
     }
 
@@ -94,7 +94,7 @@ record Targets(ForeignFlow flow) {
     }
 
     /** Returns the expressions that may stand for the result of such a method: {@code new Finder()} for a supplier. */
-    Stream<Place> callsThroughLibrary(Member member) {
+    Stream<SearchPlace> callsThroughLibrary(Member member) {
         List<String> overridden = libraryTypes(member.className())
 
                 // The value analysis judges the result of a row mapper at each query.
@@ -104,13 +104,13 @@ record Targets(ForeignFlow flow) {
             return Stream.empty();
         }
         flow.holders.add(member.className());
-        Stream<Place> made = flow.module
+        Stream<SearchPlace> made = flow.module
                 .mentions()
                 .find(member.in().type().name())
                 .filter(use -> use.at() instanceof Expression.New)
                 .map(flow.frames::open)
                 .filter(each -> each.type().name().equals(member.className()));
-        Stream<Place> called = flow.module
+        Stream<SearchPlace> called = flow.module
                 .mentions()
                 .find(member.method().name())
                 .filter(use -> use.at() instanceof Expression.Call)
@@ -121,7 +121,7 @@ record Targets(ForeignFlow flow) {
     }
 
     /** The methods {@code valueOf} and {@code values()} of an enum have no declaration. */
-    private StaticType typeOf(Place value) {
+    private StaticType typeOf(SearchPlace value) {
         if (value.type().isKnown()) {
             return value.type();
         }
@@ -151,19 +151,19 @@ record Targets(ForeignFlow flow) {
                         .orElse(true);
     }
 
-    private static boolean isLocalClass(Place place) {
+    private static boolean isLocalClass(SearchPlace place) {
         return place.at() instanceof Expression.New made
                 && place.frame().syntax().localType(made.type()).isPresent();
     }
 
-    private static boolean isEmpty(Place end) {
+    private static boolean isEmpty(SearchPlace end) {
         return end.at() instanceof Expression.New
                 || end.at() instanceof Expression.Array
                 || end.at() instanceof Expression.Value;
     }
 
     /** Returns what is put into a container, or composed with a function. */
-    private Stream<Place> contents(Place value) {
+    private Stream<SearchPlace> contents(SearchPlace value) {
         if (value.at() instanceof Expression.Array array) {
             return array.elements().stream().map(value::to);
         } else if (value.at() instanceof Expression.New
@@ -179,6 +179,6 @@ record Targets(ForeignFlow flow) {
                         value.field().stream().flatMap(new Definitions(flow)::reads))
                 .flatMap(use -> use.frame().syntax().parent(use.at()).map(use::to).stream())
                 .filter(call -> Containers.keepsArgument(Trees.methodOf(call.at())))
-                .flatMap(Place::arguments);
+                .flatMap(SearchPlace::arguments);
     }
 }

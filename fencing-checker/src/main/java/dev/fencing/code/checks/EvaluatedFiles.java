@@ -2,7 +2,7 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.checks.FileChecker.LocalResult;
 import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.paths.Write;
+import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.tree.SourceFile;
@@ -84,7 +84,7 @@ public final class EvaluatedFiles {
     }
 
     /** Returns the writes of a member that are judged by their paths. Its file is evaluated if necessary. */
-    List<Write> writesIn(Member member) {
+    List<PathWrite> writesIn(Member member) {
         SourceFile file = member.in().file();
         if (!member.isCompiled() && !writes.containsKey(file)) {
             pending.put(file, evaluate(file, selected(file).orElse(any -> false)));

@@ -3,7 +3,7 @@ package dev.fencing.code.checks;
 import dev.fencing.code.checks.entities.JobFence;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.checks.sql.FencedTransactions;
+import dev.fencing.code.checks.sql.FencedTransactionSql;
 import dev.fencing.code.checks.sql.NonJobWriters;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
@@ -13,7 +13,7 @@ record FileContext(
         SourceFile file,
         FileFindings findings,
         FileWrites writes,
-        FencedTransactions transactions,
+        FencedTransactionSql transactions,
         NonJobWriters nonJobWriters,
         JobFence jobFence) {
 
@@ -24,7 +24,7 @@ record FileContext(
                 file,
                 new FileFindings(module, file, program.declarations(), program.today()),
                 writes,
-                new FencedTransactions(module, file),
+                new FencedTransactionSql(module, file),
                 new NonJobWriters(module),
                 new JobFence(program.orm(), writes));
     }

@@ -6,9 +6,9 @@ import dev.fencing.code.checks.file.AnnotationSql;
 import dev.fencing.code.checks.file.EvaluatedMember;
 import dev.fencing.code.checks.file.StatementParameters;
 import dev.fencing.code.checks.jobs.EffectCheck;
+import dev.fencing.code.dataflow.EvaluatedBody;
 import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.dataflow.FieldValues;
-import dev.fencing.code.dataflow.Invocation;
 import dev.fencing.code.dataflow.StringTemplates;
 import dev.fencing.code.heuristics.MessageLists;
 import dev.fencing.code.heuristics.SqlValues;
@@ -151,7 +151,7 @@ public final class FileEvaluator {
                     evaluator.body().problems().add(Problem.returnsNoCount(method.span(), method.name()));
                 }
 
-                evaluator.code().method(method, Invocation.parameters(module, place));
+                evaluator.code().method(method, EvaluatedBody.parameters(module, place));
                 SqlProviders.of(module)
                         .usersOf(known, method)
                         .forEach(user -> evaluator.body().uses().forEach(use -> provided(use, user)));

@@ -16,7 +16,7 @@ import dev.fencing.code.checks.results.TestedWriteCheck;
 import dev.fencing.code.checks.results.UnlockedReadCheck;
 import dev.fencing.code.checks.sql.ComputedNames;
 import dev.fencing.code.checks.sql.EpochCheck;
-import dev.fencing.code.checks.sql.FencedTransactions;
+import dev.fencing.code.checks.sql.FencedTransactionSql;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -57,7 +57,7 @@ final class MemberChecker {
     private final TestedWriteCheck testedWrites;
     private final StaleInputCheck staleInputs;
     private final FileFindings inFile;
-    private final FencedTransactions transactions;
+    private final FencedTransactionSql transactions;
     private final JobFence jobFence;
     private final SqlUseChecker sqlUses;
 

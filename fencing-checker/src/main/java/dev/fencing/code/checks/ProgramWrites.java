@@ -2,8 +2,8 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.paths.DeclaredWrites;
+import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.paths.StoredStatements;
-import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.tree.Annotation;
@@ -46,9 +46,9 @@ public final class ProgramWrites {
         this.files = files;
     }
 
-    public List<Write> writesOf(Member member) {
-        List<Write> executed = executedIn(member);
-        List<Write> wrapped = declaredWrites.ofWrapper(member, this::writtenIn);
+    public List<PathWrite> writesOf(Member member) {
+        List<PathWrite> executed = executedIn(member);
+        List<PathWrite> wrapped = declaredWrites.ofWrapper(member, this::writtenIn);
         return wrapped.isEmpty()
                 ? executed
                 : Stream.concat(executed.stream(), wrapped.stream()).toList();
@@ -85,7 +85,7 @@ public final class ProgramWrites {
     /** Returns the statements that are set up in one place and run in another. */
     public StoredStatements stored() {
         if (stored == null) {
-            Map<Member, List<Write>> found = new LinkedHashMap<>();
+            Map<Member, List<PathWrite>> found = new LinkedHashMap<>();
             for (SourceFile file :
                     program.orm().hasTransactionFence() ? program.module().files() : List.<SourceFile>of()) {
                 try {
@@ -118,11 +118,11 @@ public final class ProgramWrites {
                 files.get().listedIn(member).map(WriteSite::table));
     }
 
-    private List<Write> executedIn(Member member) {
+    private List<PathWrite> executedIn(Member member) {
         return stored().in(member, foundIn(member));
     }
 
-    private List<Write> foundIn(Member member) {
+    private List<PathWrite> foundIn(Member member) {
         return declaredWrites.in(member, files.get().writesIn(member));
     }
 }

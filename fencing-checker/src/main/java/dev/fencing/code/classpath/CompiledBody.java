@@ -110,10 +110,11 @@ final class CompiledBody {
         Map<Integer, Map<Integer, Expression>> earlier = new HashMap<>();
         boolean reached = true;
         Frame<SourceValue> machine = new Frame<>(code.maxLocals, -1);
-        for (Map.Entry<Integer, Instruction> each : Instruction.of(code).entrySet()) {
+        for (Map.Entry<Integer, BytecodeInstruction> each :
+                BytecodeInstruction.of(code).entrySet()) {
             enter(each.getKey(), reached);
             earlier.put(each.getKey(), Map.copyOf(locals));
-            Instruction instruction = each.getValue();
+            BytecodeInstruction instruction = each.getValue();
             execute(instruction, machine);
             for (int target : instruction.targets()) {
                 jumps.merge(target, frame(), this::join);
@@ -166,7 +167,7 @@ final class CompiledBody {
         return one.equals(other) ? one : declare(new Expression.Conditional(ALL, OPAQUE, one, other));
     }
 
-    private void execute(Instruction instruction, Frame<SourceValue> machine) {
+    private void execute(BytecodeInstruction instruction, Frame<SourceValue> machine) {
         Expression result = evaluate(instruction);
         machine.clearStack();
         stack.forEach(machine::push);
@@ -185,7 +186,7 @@ final class CompiledBody {
     }
 
     /** Adds the statements of an instruction, and returns what it pushes if that is of interest. */
-    private Expression evaluate(Instruction instruction) {
+    private Expression evaluate(BytecodeInstruction instruction) {
         int code = instruction.code();
         if (instruction.node() instanceof FieldInsnNode field) {
             return access(code, field);

@@ -15,14 +15,14 @@
  *   <li>The code has seen that it found the row: {@code claimcheck.CheckResults} and {@code state.KnownValues}.
  *   <li>The written values are those of the same job: {@code goals.WriteProof}, with {@code goals.CallOperands} for
  *       callers and {@code program.Buffers} for fields.
- *   <li>The call passes a proxy: {@code Proxies} in {@code code.execution}.
+ *   <li>The call passes a proxy: {@code ProxyTracer} in {@code code.execution}.
  *   <li>That proxy begins a transaction, and no advice interferes: {@code spring.ProxyReader} and
  *       {@code spring.Aspects}.
  *   <li>Both statements run on the connection of that transaction: {@code spring.Wiring} and
  *       {@code interpreter.ConnectionCalls}.
  *   <li>They run before it ends: {@code interpreter.Boundaries}, {@code interpreter.TransactionEnds} and
  *       {@code interpreter.InPlaceCallbacks}.
- *   <li>No exception leads past the check to a commit: {@code interpreter.Failures} and
+ *   <li>No exception leads past the check to a commit: {@code interpreter.PossibleExceptions} and
  *       {@code spring.TransactionRules}.
  *   <li>All of this holds for every method that a call may run: {@code interpreter.SourceCalls} and
  *       {@code interpreter.CalleeSelection}.

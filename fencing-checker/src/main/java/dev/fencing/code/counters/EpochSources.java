@@ -5,7 +5,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.counters.CounterSettings.Chain;
-import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.FencingRuntime;
@@ -94,7 +94,7 @@ final class EpochSources {
         Worklist<Member> pending = Worklist.of(writers);
         for (Member member : pending) {
             Set<Counter> own = new Roles(module).takesEpoch(member) ? Set.of() : takenBy(member);
-            Optional<Annotation> job = new JobMethods(graph).annotation(member);
+            Optional<Annotation> job = new FencedJobMethods(graph).annotation(member);
             if (!own.isEmpty()) {
                 own.forEach(counter -> sources.add(new Source(member, counter)));
             } else if (job.isPresent()) {

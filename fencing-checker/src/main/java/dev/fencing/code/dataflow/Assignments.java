@@ -89,7 +89,7 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Stores a value in a local variable, a field of a tracked object or an array element. */
     void store(Expression target, Value value) {
-        new Beans(body, evaluator)
+        new TrackedBeans(body, evaluator)
                 .owner(target)
                 .ifPresent(object -> new BeanProperties(body.module())
                         .store(object, Trees.nameOf(target), evaluator.bound(value, target.span()), true));

@@ -70,7 +70,7 @@ final class CallInliner {
                         .declaration(callee)
                         .filter(method -> !method.isPrivate())
                         .isPresent()
-                && !Overrides.isOnThis(call);
+                && !VirtualCalls.isOnThis(call);
         if (!summarized) {
             return evaluate(call, callee, values);
         }
@@ -100,7 +100,7 @@ final class CallInliner {
         boolean checkedHere = method.isPresent()
                 && Permissions.of(body.module()).isCheckedAtCallers(new Member(in.orElseThrow(), method.get()));
         boolean mutates = object.filter(each -> each.entries().hasClaim()).isPresent()
-                || (Overrides.isOnThis(call) && body.receiver().fields().isPresent())
+                || (VirtualCalls.isOnThis(call) && body.receiver().fields().isPresent())
                 || values.stream().anyMatch(this::hasMutableEpoch)
                 || values.stream()
                         .anyMatch(value -> value instanceof Value.Prepared
@@ -127,7 +127,7 @@ final class CallInliner {
         }
 
         Optional<Value> ofReceiver =
-                text ? new Overrides(body, evaluator).ofReceiver(call, callee, values) : Optional.empty();
+                text ? new VirtualCalls(body, evaluator).ofReceiver(call, callee, values) : Optional.empty();
         if (ofReceiver.isPresent()) {
             return ofReceiver;
         }
@@ -136,7 +136,7 @@ final class CallInliner {
         }
         if (method.isEmpty()) {
             return text
-                    ? new Overrides(body, evaluator).read(callee, call.span())
+                    ? new VirtualCalls(body, evaluator).read(callee, call.span())
                     : implemented(
                             call, callee, values, mutates || values.stream().anyMatch(Sequences::isRow));
         }
@@ -152,12 +152,12 @@ final class CallInliner {
         // Generated code has no position at which to report, and the accessor of a bean is not where the mistake is.
         boolean reportsThere = here
                 && (text
-                        || ((object.isEmpty() || Overrides.isOnThis(call))
+                        || ((object.isEmpty() || VirtualCalls.isOnThis(call))
                                 && body.file().written(method.get().span()).endsWith("}")));
         Optional<Span> instead = reportsThere ? Optional.empty() : Optional.of(call.span());
-        Receiver receiver = Overrides.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty(), object);
-        Optional<Value> joined = new Overrides(body, evaluator).join(call, callee, receiver, given, () -> {
-            Invocation invocation =
+        Receiver receiver = VirtualCalls.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty(), object);
+        Optional<Value> joined = new VirtualCalls(body, evaluator).join(call, callee, receiver, given, () -> {
+            EvaluatedBody invocation =
                     new Invocations(body, evaluator, receiver).evaluate(in.get(), method.get(), given, instead);
             body.inlined().put(call, invocation.body());
             return invocation.result();
@@ -233,7 +233,7 @@ final class CallInliner {
                 || targets.stream()
                         .anyMatch(each -> body.module().methods().withBody(each).isEmpty())) {
             return maps && object.isEmpty()
-                    ? Optional.of(new Beans(body, evaluator).create(call, callee.result(), true))
+                    ? Optional.of(new TrackedBeans(body, evaluator).create(call, callee.result(), true))
                     : Optional.empty();
         }
         if (targets.size() == 1) {
@@ -286,7 +286,7 @@ final class CallInliner {
 
     /** Whether the callee receives the claim and returns a bean or bind values. */
     private boolean copiesClaim(Expression.Call call, Callee callee, List<Value> values) {
-        Beans beans = new Beans(body, evaluator);
+        TrackedBeans beans = new TrackedBeans(body, evaluator);
         return (LibraryTypes.PARAMETER_SOURCES.contains(callee.result()) || beans.hasMutableLong(callee.result()))
                 && beans.receivesClaim(call.arguments(), values);
     }

@@ -67,7 +67,7 @@ final class CallOrigins {
         List<Value> arguments = call.arguments().stream().map(this::valueOf).toList();
         Optional<Callee> callee = body.callees().of(call);
         callee.ifPresent(known -> new HandedArguments(body, evaluator, objects).hand(call, known, object, arguments));
-        new RowChanges(body, evaluator).apply(call, arguments);
+        new ReplacedEpochs(body, evaluator).apply(call, arguments);
         return remember(
                 call,
                 sameValue(call)

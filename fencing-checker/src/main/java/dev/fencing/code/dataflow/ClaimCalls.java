@@ -1,6 +1,6 @@
 package dev.fencing.code.dataflow;
 
-import dev.fencing.code.library.Effects;
+import dev.fencing.code.library.ExternalEffects;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -87,7 +87,7 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
             return;
         }
         for (Expression value : body.types().syntax().sources().ends(result)) {
-            if (Trees.chain(value).stream().anyMatch(call -> Effects.isNondeterministic(call.name()))) {
+            if (Trees.chain(value).stream().anyMatch(call -> ExternalEffects.isNondeterministic(call.name()))) {
                 body.report(
                         Rule.EpochNotFromClaim,
                         result.span().contains(value.span()) ? value.span() : result.span(),

@@ -31,7 +31,7 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
         boolean free =
                 body.module().isThrown(created) || operations.stream().anyMatch(Operation.Logs.class::isInstance);
         Arguments arguments = new Arguments(body, evaluator);
-        List<String> names = new Beans(body, evaluator).parameterNames(made, constructor);
+        List<String> names = new TrackedBeans(body, evaluator).parameterNames(made, constructor);
         WrapperArguments passed = new WrapperArguments(body, evaluator, made.arguments());
         List<Value> values = passed.values();
         for (int i = 0; i < made.arguments().size(); i++) {
@@ -58,8 +58,9 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
             token(made, values);
             return Value.claim();
         }
-        Value object =
-                new Beans(body, evaluator).made(made, constructor, values).orElseGet(() -> evaluator.opaque(made));
+        Value object = new TrackedBeans(body, evaluator)
+                .made(made, constructor, values)
+                .orElseGet(() -> evaluator.opaque(made));
         evaluator.origins().ofNew(made, constructor, values, object);
         for (int i = 0; i < values.size() && !free; i++) {
             if (!new Escapes(body).isClosure(made.arguments().get(i))) {

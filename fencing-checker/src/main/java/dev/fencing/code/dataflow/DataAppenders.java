@@ -65,7 +65,7 @@ final class DataAppenders {
 
     private boolean summarize(Member member, int index) {
         EnclosingMember place = EnclosingMember.unchecked(member.in(), Optional.of(member.method()), Set.of());
-        List<Value> arguments = new ArrayList<>(Invocation.parameters(module, place));
+        List<Value> arguments = new ArrayList<>(EvaluatedBody.parameters(module, place));
         if (index >= arguments.size()) {
             return false;
         }
@@ -74,7 +74,7 @@ final class DataAppenders {
         Value builder =
                 empty.in(List.of(body.memory().allocate(empty, member.method().span())));
         arguments.set(index, builder);
-        Invocation invocation = Invocation.of(body, new FieldValues(module), arguments);
+        EvaluatedBody invocation = EvaluatedBody.of(body, new FieldValues(module), arguments);
         return (member.method().isVoid() || invocation.result().cells().equals(builder.cells()))
                 && !body.receiver().isNeeded()
                 && !builder.cells().get(0).isShared()

@@ -104,7 +104,7 @@ public final class EpochFields {
                         && each.parameters().isEmpty()
                         && each.body().isPresent())
                 .findFirst()
-                .map(method -> Invocation.of(module, in, method).result().isClaim())
+                .map(method -> EvaluatedBody.of(module, in, method).result().isClaim())
                 .or(() -> in.type().fields().stream()
                         .filter(field -> field.name().equals(Names.property(getter)))
                         .findFirst()
@@ -177,9 +177,9 @@ public final class EpochFields {
     }
 
     private Predicate<Field> inSource(Known in, List<Method> constructors) {
-        List<Assigned> assigned = new ArrayList<>(Invocation.inInitializers(module, in));
-        constructors.forEach(
-                each -> assigned.addAll(Invocation.of(module, in, each).body().assigned()));
+        List<Assigned> assigned = new ArrayList<>(EvaluatedBody.inInitializers(module, in));
+        constructors.forEach(each ->
+                assigned.addAll(EvaluatedBody.of(module, in, each).body().assigned()));
         Map<String, List<Assigned>> byName = assigned.stream()
                 .collect(Collectors.groupingBy(each -> Trees.nameOf(each.at().target())));
         return field -> {

@@ -77,7 +77,7 @@ public record EpochResults(ProgramIndex module) {
     }
 
     /** Evaluates a method with foreign objects at some positions. */
-    public Invocation evaluate(Member member, Set<Integer> foreign) {
+    public EvaluatedBody evaluate(Member member, Set<Integer> foreign) {
         return evaluate(member, foreign, Optional.empty());
     }
 
@@ -86,19 +86,19 @@ public record EpochResults(ProgramIndex module) {
         return evaluate(member, Set.of(), Optional.of(foreign)).body();
     }
 
-    private Invocation evaluate(Member member, Set<Integer> foreign, Optional<Span> expression) {
+    private EvaluatedBody evaluate(Member member, Set<Integer> foreign, Optional<Span> expression) {
         Callee callee = module.methods().callee(member);
         Set<Integer> epochs = new HashSet<>(callee.epochs());
         module.methods().declared(member.in(), member.method()).ifPresent(each -> epochs.addAll(each.epochs()));
         EnclosingMember place = EnclosingMember.unchecked(member.in(), Optional.of(member.method()), epochs);
-        List<Value> arguments = new ArrayList<>(Invocation.parameters(module, place));
+        List<Value> arguments = new ArrayList<>(EvaluatedBody.parameters(module, place));
         foreign.stream()
                 .filter(index -> index != RECEIVER && index < arguments.size())
                 .forEach(index -> arguments.set(index, GIVEN));
         Receiver receiver = foreign.contains(RECEIVER) ? Receiver.foreign(GIVEN) : new Receiver(Optional.empty());
         MethodState body = new MethodState(module, place, receiver, false);
         expression.ifPresent(at -> body.assumed().put(at, GIVEN));
-        return Invocation.of(body, new FieldValues(module), arguments);
+        return EvaluatedBody.of(body, new FieldValues(module), arguments);
     }
 
     /** Whether a value in such an evaluation comes from one of those objects. */
@@ -110,7 +110,7 @@ public record EpochResults(ProgramIndex module) {
         return EpochFields.of(module).solve("returns " + callee + new TreeSet<>(foreign), () -> {
             Map<Boolean, List<Member>> bodies = module.methods().namedBodies(callee).stream()
                     .collect(Collectors.partitioningBy(this::isClaimMethod));
-            List<Invocation> runs = bodies.getOrDefault(false, List.of()).stream()
+            List<EvaluatedBody> runs = bodies.getOrDefault(false, List.of()).stream()
                     .map(each -> evaluate(each, foreign))
                     .toList();
             List<Value> results = Stream.concat(
@@ -143,7 +143,7 @@ public record EpochResults(ProgramIndex module) {
     }
 
     /** {@code this(id, 0)} */
-    private static boolean delegatesOtherEpoch(Invocation constructor) {
+    private static boolean delegatesOtherEpoch(EvaluatedBody constructor) {
         return constructor.body().delegations().entrySet().stream()
                 .anyMatch(call -> call.getKey().epochs().stream()
                         .filter(index -> index < call.getValue().size())

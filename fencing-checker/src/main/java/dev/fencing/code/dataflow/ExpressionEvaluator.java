@@ -44,7 +44,7 @@ public final class ExpressionEvaluator implements Evaluator {
     private final BodyEvaluator code;
     private final ClosureEvaluator closures;
     private final AssignedFields assignedFields;
-    private final Operators operators;
+    private final OperatorEvaluator operators;
     private final CallOrigins origins;
 
     public ExpressionEvaluator(MethodState body, FieldValues fields) {
@@ -57,7 +57,7 @@ public final class ExpressionEvaluator implements Evaluator {
         this.closures = new ClosureEvaluator(body, this, code);
 
         this.assignedFields = new AssignedFields(body, this);
-        this.operators = new Operators(body, this);
+        this.operators = new OperatorEvaluator(body, this);
         this.origins = new CallOrigins(body, this);
     }
 

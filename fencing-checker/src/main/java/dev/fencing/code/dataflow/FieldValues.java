@@ -199,7 +199,7 @@ public final class FieldValues {
                     EnclosingMember.unchecked(type, Optional.of(constructor), Set.of()),
                     new Receiver(Optional.empty()),
                     seeksNames);
-            Invocation.of(body, this, arguments);
+            EvaluatedBody.of(body, this, arguments);
             List<Value> values = body.assigned().stream()
                     .filter(each -> each.field().isPresent()
                             && Trees.nameOf(each.at().target()).equals(field))

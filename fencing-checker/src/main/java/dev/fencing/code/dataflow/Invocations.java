@@ -38,11 +38,11 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
     }
 
     /** Evaluates a method. If it is in another file, what it does is reported at {@code call}. */
-    Invocation evaluate(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
+    EvaluatedBody evaluate(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
         return caller.evaluation().inline(() -> solve(in, method, arguments, call));
     }
 
-    private Invocation solve(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
+    private EvaluatedBody solve(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
         EnclosingMember place = caller.place();
         Permissions.Rights own = Permissions.of(caller.module()).rights(new Member(in, method));
         EnclosingMember callee = new EnclosingMember(
@@ -59,7 +59,7 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
                 : DataAppenders.of(caller.module())
                         .apply(new Member(in, method), arguments, caller.seen(call.orElse(method.span())));
         if (data.isPresent()) {
-            return new Invocation(caller.inside(callee, call, receiver), List.of(data.get()));
+            return new EvaluatedBody(caller.inside(callee, call, receiver), List.of(data.get()));
         }
         boolean scalar =
                 arguments.stream().allMatch(Value.Plain.class::isInstance) && !Names.isTextType(method.result());
@@ -73,14 +73,14 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
         if (scalar && active.containsKey(context)) {
             Value assumed = active.get(context).orElse(Value.nothing());
             active.put(context, Optional.of(assumed));
-            return new Invocation(caller.inside(callee, call, receiver), List.of(assumed));
+            return new EvaluatedBody(caller.inside(callee, call, receiver), List.of(assumed));
         }
         if (scalar) {
             active.put(context, Optional.empty());
         }
         while (true) {
             MethodState body = caller.inside(callee, call, receiver);
-            Value result = Invocation.of(body, evaluator.fields(), arguments).result();
+            Value result = EvaluatedBody.of(body, evaluator.fields(), arguments).result();
             Optional<Value> assumed = scalar ? Objects.requireNonNull(active.remove(context)) : Optional.empty();
             Optional<Value> next = assumed.map(each -> new Value.Plain(Lattice.join(
                     each.origin(""), result instanceof Value.Plain plain ? plain.origin() : new Source.Unknown())));
@@ -93,7 +93,7 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
                         method.isPrivate()
                                 && in.file().path().equals(caller.file().path()),
                         arguments);
-                return new Invocation(body, List.of(result));
+                return new EvaluatedBody(body, List.of(result));
             }
             active.put(context, next);
         }

@@ -48,7 +48,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         }
         passEpochs(call, callee, values);
 
-        Beans beans = new Beans(body, evaluator);
+        TrackedBeans beans = new TrackedBeans(body, evaluator);
         Optional<Value> applied = receiver.orElse(null) instanceof Value.Closure closure
                 ? new PassedClosures(body, evaluator).invoke(call, closure, values)
                 : evaluator.closures().invoke(call, values);
@@ -112,7 +112,9 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         body.callees().constructor(call).ifPresent(known -> {
             arguments.passed(known, Names.simple(known.owner()), call.arguments(), values);
             body.delegations().put(known, values);
-            body.receiver().fields().ifPresent(self -> new Beans(body, evaluator).construct(call, known, self, values));
+            body.receiver()
+                    .fields()
+                    .ifPresent(self -> new TrackedBeans(body, evaluator).construct(call, known, self, values));
         });
         new GeneratedSetters(body, evaluator).check(call, callee, values);
     }

@@ -28,7 +28,7 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         if (name instanceof Expression.Name && Trees.isItself(name) && itself.isPresent()) {
             return itself.get();
         }
-        Optional<Value> target = new Beans(body, evaluator).target(name);
+        Optional<Value> target = new TrackedBeans(body, evaluator).target(name);
         Optional<Value> ofOrigin = EpochTypes.of(body.module()).areInUse()
                         && (target.isPresent() || body.place().claims())
                 ? body.types()
@@ -60,7 +60,7 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         if (own.isPresent()) {
             return ExpressionEvaluator.BUILDERS.contains(body.types().of(name).orElse(""))
                     ? evaluator.assignedFields().builder(own.get(), name)
-                    : new Overrides(body, evaluator)
+                    : new VirtualCalls(body, evaluator)
                             .ofReceiver(own.get(), name.span())
                             .orElseGet(() -> value(own.get(), name));
         }

@@ -99,7 +99,7 @@ final class PrivateFieldStrings {
         }
         List<Assigned> assigned = new ArrayList<>();
         for (Known in : Known.in(file)) {
-            assigned.addAll(Invocation.inInitializers(module, in));
+            assigned.addAll(EvaluatedBody.inInitializers(module, in));
             for (Method method : in.type().methods()) {
                 if (writers.contains(new Member(in, method))) {
                     assigned.addAll(assignedIn(in, method));
@@ -123,7 +123,7 @@ final class PrivateFieldStrings {
                         ? new Value.Text(new TextExpression.Nothing())
                         : Value.unknown())
                 .toList();
-        List<Assigned> assigned = Invocation.of(
+        List<Assigned> assigned = EvaluatedBody.of(
                         module, EnclosingMember.unchecked(in, Optional.of(method), Set.of()), arguments)
                 .body()
                 .assigned();

@@ -38,7 +38,7 @@ record SetterLoops(MethodState body, ExpressionEvaluator evaluator) {
                         .usedIn(iteration)
                         .noneMatch(each -> each.value().isClaim()
                                 || EpochFields.of(body.module()).holdsClaim(each.type()))
-                || !new Beans(body, evaluator)
+                || !new TrackedBeans(body, evaluator)
                         .hasMutableLong(body.types().type(collection).element().name())
                 || syntax.isCopied(collection)
                 || syntax.nodes(Statement.Try.class)

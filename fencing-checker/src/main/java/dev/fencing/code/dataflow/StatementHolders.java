@@ -116,7 +116,7 @@ record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
                 .shared(Strings.class, "", () -> new Strings(new HashMap<>()))
                 .byMethod();
         if (known.putIfAbsent(method, List.of()) == null) {
-            Budget.separately(() -> Invocation.of(body.module(), method.in(), method.method())
+            Budget.separately(() -> EvaluatedBody.of(body.module(), method.in(), method.method())
                             .body()
                             .uses())
                     .ifPresent(uses -> known.put(method, List.copyOf(uses)));

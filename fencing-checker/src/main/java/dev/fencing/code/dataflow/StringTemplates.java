@@ -102,15 +102,15 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
                                 .orElse(List.of()));
     }
 
-    private static Invocation evaluate(ProgramIndex module, Known in, Method method, boolean seeksNames) {
+    private static EvaluatedBody evaluate(ProgramIndex module, Known in, Method method, boolean seeksNames) {
         EnclosingMember place = new EnclosingMember(
                 in, Optional.of(method), new Permission.None(), false, Set.of(), Set.of(), true, List.of());
         MethodState body = new MethodState(module, place, new Receiver(Optional.empty()), seeksNames);
-        return Invocation.of(body, new FieldValues(module), Invocation.parameters(module, place));
+        return EvaluatedBody.of(body, new FieldValues(module), EvaluatedBody.parameters(module, place));
     }
 
     private static StringTemplates summarize(ProgramIndex module, Known in, Method method) {
-        Invocation invocation = evaluate(module, in, method, false);
+        EvaluatedBody invocation = evaluate(module, in, method, false);
         // The offset of its first character identifies a string after more has been appended.
         Set<Integer> returned = new HashSet<>();
         for (Value result : invocation.results()) {

@@ -106,7 +106,7 @@ final class ValueFlow implements Analysis<Store> {
             execute(execute.statement());
         } else if (instruction instanceof Instruction.Branch branch) {
             evaluator.read(branch.condition());
-            Optional<Boolean> known = new Operators(body, evaluator).truth(branch.condition());
+            Optional<Boolean> known = new OperatorEvaluator(body, evaluator).truth(branch.condition());
             if (known.isPresent()) {
                 return List.of(known.get() ? Kind.TRUE : Kind.FALSE);
             }

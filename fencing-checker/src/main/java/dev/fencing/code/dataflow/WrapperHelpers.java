@@ -70,7 +70,7 @@ record WrapperHelpers(ProgramIndex module) {
                 return;
             }
             MethodState evaluated =
-                    Invocation.of(module, caller.in(), caller.method()).body();
+                    EvaluatedBody.of(module, caller.in(), caller.method()).body();
             if (!followsAll(evaluated, calls)) {
                 return;
             }

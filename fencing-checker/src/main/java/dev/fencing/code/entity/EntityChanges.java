@@ -7,7 +7,7 @@ import dev.fencing.code.entity.Change.Origin;
 import dev.fencing.code.entity.Change.Source;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.execution.Roles;
@@ -182,7 +182,7 @@ public final class EntityChanges {
         return Trees.hasAnnotation(
                         types.isMapped(member.className()) ? member.method().annotations() : graph.annotations(member),
                         "UnfencedWriteAllowed")
-                || new JobMethods(graph).isJob(member)
+                || new FencedJobMethods(graph).isJob(member)
                 || (!member.method().isPrivate()
                         && !new Roles(graph.module()).nonJobTables(member).isEmpty());
     }

@@ -59,7 +59,7 @@ public final class Components {
                                 && !member.isConstructor()
                                 && !member.method().isPrivate()
                                 && !member.method().isFinal()
-                                && !new JobMethods(graph).isLifecycleCallback(member)));
+                                && !new FencedJobMethods(graph).isLifecycleCallback(member)));
     }
 
     private boolean isDeclared(Known in) {

@@ -36,7 +36,7 @@ public final class EntryPoints {
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Roles roles;
-    private final JobMethods jobs;
+    private final FencedJobMethods jobs;
     private final Links links;
     private final FrameworkCalls frameworks;
     private final boolean stepsLeaveThread;
@@ -47,7 +47,7 @@ public final class EntryPoints {
         this.graph = graph;
         this.module = graph.module();
         this.roles = new Roles(module);
-        this.jobs = new JobMethods(graph);
+        this.jobs = new FencedJobMethods(graph);
         this.links = Links.of(graph);
         this.frameworks = FrameworkCalls.of(graph);
         this.stepsLeaveThread = module.files().stream()

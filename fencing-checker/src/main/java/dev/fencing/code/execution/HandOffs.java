@@ -85,7 +85,7 @@ public record HandOffs(CallGraph graph) {
     /** Whether a method starts jobs: it calls one, or hands work to a scheduler or another thread. */
     public boolean startsWork(Member member) {
         TypedBody body = graph.body(member);
-        JobMethods jobs = new JobMethods(graph);
+        FencedJobMethods jobs = new FencedJobMethods(graph);
         return body.syntax().calls().stream()
                 .anyMatch(call -> changesThread(body, call)
                         || ThreadTransactions.needsNoTransaction(body.owner(call), call.name())

@@ -209,7 +209,7 @@ public final class JobCode {
     }
 
     private Optional<Kind> kind(Member member) {
-        if (new JobMethods(graph).annotation(member).isPresent()
+        if (new FencedJobMethods(graph).annotation(member).isPresent()
                 || Permissions.of(module).rights(member).permission() instanceof Permission.FencedWrite
                 || declaresClaim(member)) {
             return Optional.of(Kind.DECLARED);

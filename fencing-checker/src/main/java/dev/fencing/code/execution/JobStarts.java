@@ -35,7 +35,7 @@ public final class JobStarts {
     public record Start(Member member, Optional<String> call) {}
 
     private final CallGraph graph;
-    private final JobMethods jobs;
+    private final FencedJobMethods jobs;
     private final Placements placements;
     private final DeclaredTransactions declared;
     private final StepTransactions steps;
@@ -44,7 +44,7 @@ public final class JobStarts {
 
     public JobStarts(CallGraph graph) {
         this.graph = graph;
-        this.jobs = new JobMethods(graph);
+        this.jobs = new FencedJobMethods(graph);
         this.placements = Placements.of(graph);
         this.declared = new DeclaredTransactions(graph);
         this.steps = new StepTransactions(graph);
@@ -122,7 +122,7 @@ public final class JobStarts {
             if (proxied && declared.isAsynchronous(callee)) {
                 return Stream.empty();
             } else if (jobs.annotation(callee).isPresent()) {
-                return Proxies.of(graph)
+                return ProxyTracer.of(graph)
                                 .withoutProxy(body.member(), body.receiver(call))
                                 .isPresent()
                         ? Stream.empty()

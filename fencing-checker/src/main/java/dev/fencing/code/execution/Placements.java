@@ -147,7 +147,7 @@ public final class Placements {
     private boolean leaves(Member member) {
         Set<String> seen = new HashSet<>();
         return !member.method().isPrivate()
-                && !new JobMethods(graph).isJob(member)
+                && !new FencedJobMethods(graph).isJob(member)
                 && annotations(member)
                         .filter(each -> seen.add(Names.simple(each.type())))
                         .anyMatch(each ->
@@ -270,9 +270,9 @@ public final class Placements {
     /** Returns where a method of the application runs its argument, relative to the call. */
     private Stream<Placement> inCallee(TypedBody body, Expression.Call call, Member callee, int position) {
         List<Parameter> parameters = callee.method().parameters();
-        JobMethods jobs = new JobMethods(graph);
+        FencedJobMethods jobs = new FencedJobMethods(graph);
         boolean startsJob = jobs.isJob(callee)
-                && Proxies.of(graph)
+                && ProxyTracer.of(graph)
                         .withoutProxy(body.member(), body.receiver(call))
                         .isEmpty();
         return holders.get(new Holder(callee, parameters.get(Math.min(position, parameters.size() - 1)))).stream()

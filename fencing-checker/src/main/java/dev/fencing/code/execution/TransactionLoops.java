@@ -40,8 +40,8 @@ public final class TransactionLoops {
             .thenComparing(Commit::opener, BY_NAME);
 
     private final CallGraph graph;
-    private final JobMethods jobs;
-    private final JobThread thread;
+    private final FencedJobMethods jobs;
+    private final JobThreadCode thread;
     private final DeclaredTransactions declared;
     private final TemplateSettings templates;
 
@@ -50,8 +50,8 @@ public final class TransactionLoops {
 
     public TransactionLoops(CallGraph graph) {
         this.graph = graph;
-        this.jobs = new JobMethods(graph);
-        this.thread = new JobThread(graph);
+        this.jobs = new FencedJobMethods(graph);
+        this.thread = new JobThreadCode(graph);
         this.declared = new DeclaredTransactions(graph);
         this.templates = TemplateSettings.of(graph);
     }

@@ -4,7 +4,7 @@
  * <p>{@link dev.fencing.code.execution.Contexts} gives the whole answer, and builds it from these parts:
  *
  * <ul>
- *   <li>{@code Roles}, {@code JobMethods} and {@code JobCode} read what a member declares about itself.
+ *   <li>{@code Roles}, {@code FencedJobMethods} and {@code JobCode} read what a member declares about itself.
  *   <li>{@code Placements} says where a callback runs, relative to its member.
  *   <li>{@code Links} gives the edges along which one member makes another run.
  *   <li>{@code EntryPoints} says where paths begin.

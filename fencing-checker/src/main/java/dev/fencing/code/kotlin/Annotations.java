@@ -80,7 +80,7 @@ record Annotations(Unit unit, int declaration) {
                     ? value(elements.get(0))
                     : elements.stream().map(this::value).collect(Collectors.joining(", ", "{", "}"));
         } else if (value instanceof Number number) {
-            return Value.number(number).text();
+            return StackValue.number(number).text();
         }
         return value instanceof Boolean ? value.toString() : Marks.literal(value.toString());
     }

@@ -1,8 +1,8 @@
 package dev.fencing.code.kotlin;
 
+import dev.fencing.code.classpath.BytecodeInstruction;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
@@ -36,28 +36,28 @@ final class Body {
      * @param construction takes what a constructor or static initializer says about its class
      */
     record Context(
-            Map<Integer, Value> slots,
-            Function<Ref, Optional<Value>> captured,
+            Map<Integer, StackValue> slots,
+            Function<Ref, Optional<StackValue>> captured,
             String result,
             int position,
             Construction construction) {
 
-        Context(Map<Integer, Value> slots, String result, int position) {
+        Context(Map<Integer, StackValue> slots, String result, int position) {
             this(slots, field -> Optional.empty(), result, position, new Construction(false));
         }
     }
 
     /** The stack with which an instruction passes control on. */
-    private record Edge(int from, List<Value> stack) {}
+    private record Edge(int from, List<StackValue> stack) {}
 
     private final Unit unit;
     private final ClassFile file;
     private final Code code;
     private final Context context;
     private final Webs webs;
-    private final Statements statements;
-    private final List<Value> stack = new ArrayList<>();
-    private final Map<Integer, Value> variables = new HashMap<>();
+    private final BlockBuilder statements;
+    private final List<StackValue> stack = new ArrayList<>();
+    private final Map<Integer, StackValue> variables = new HashMap<>();
     private final Map<Integer, List<Edge>> edges = new HashMap<>();
     private final Set<Integer> loopHeads = new HashSet<>();
     private final Map<Integer, Integer> jumpsTo = new HashMap<>();
@@ -73,7 +73,7 @@ final class Body {
         this.code = code;
         this.context = context;
         this.webs = new Webs(code);
-        this.statements = new Statements(unit, code);
+        this.statements = new BlockBuilder(unit, code);
         this.position = context.position();
         code.instructions()
                 .forEach((from, opcode) -> opcode.targets().forEach(target -> {
@@ -85,16 +85,16 @@ final class Body {
     }
 
     /** Assigns values to slots, from the first on. */
-    static Map<Integer, Value> slots(List<Value> values, List<String> types) {
-        Map<Integer, Value> slots = new HashMap<>();
+    static Map<Integer, StackValue> slots(List<StackValue> values, List<String> types) {
+        Map<Integer, StackValue> slots = new HashMap<>();
         for (int i = 0, slot = 0;
                 i < values.size();
-                slot += Value.stable("", types.get(i)).isWide() ? 2 : 1, i++) {
-            Value value = values.get(i);
+                slot += StackValue.stable("", types.get(i)).isWide() ? 2 : 1, i++) {
+            StackValue value = values.get(i);
             slots.put(
                     slot,
                     KotlinClasses.isPrimitive(types.get(i)) && !value.type().equals("boolean")
-                            ? new Value(
+                            ? new StackValue(
                                     value.to("int"),
                                     value.isTruthValue() ? "int" : types.get(i),
                                     value.kind(),
@@ -113,17 +113,17 @@ final class Body {
     }
 
     /** Runs this code as part of a caller, and returns the value that it leaves, if it leaves one. */
-    Optional<Value> inlineInto(Body caller) {
+    Optional<StackValue> inlineInto(Body caller) {
         return unit.nested(code.instructions().size(), () -> {
             isInlined = true;
             run();
             int end = code.next(code.instructions().lastKey());
             enter(end);
-            Optional<Value> result = stack.isEmpty() ? Optional.empty() : Optional.of(pop());
+            Optional<StackValue> result = stack.isEmpty() ? Optional.empty() : Optional.of(pop());
             if (statements.isEmpty()) {
                 return result;
             }
-            Optional<Value> kept = result.map(value -> caller.newVariable("value", value.type()));
+            Optional<StackValue> kept = result.map(value -> caller.newVariable("value", value.type()));
             kept.ifPresent(variable -> statements.addLast(
                     variable.text() + " = " + result.orElseThrow().to(variable.type()) + ";"));
             caller.emit("{\n" + statements.source() + "}");
@@ -164,19 +164,19 @@ final class Body {
         unit.ledger().drop(call, rule);
     }
 
-    Value pop() {
+    StackValue pop() {
         return stack.remove(stack.size() - 1);
     }
 
-    List<Value> pop(int count) {
-        List<Value> top = stack.subList(stack.size() - count, stack.size());
-        List<Value> values = new ArrayList<>(top);
+    List<StackValue> pop(int count) {
+        List<StackValue> top = stack.subList(stack.size() - count, stack.size());
+        List<StackValue> values = new ArrayList<>(top);
         top.clear();
         return values;
     }
 
     /** Pushes a value, or makes a statement of one without a type. */
-    void push(Value value) {
+    void push(StackValue value) {
         if (value.type().equals("void")) {
             discard(value);
         } else {
@@ -190,12 +190,12 @@ final class Body {
         statements.add(at, mark(), statement);
     }
 
-    void discard(Value value) {
+    void discard(StackValue value) {
         if (value.isVariable() && stack.isEmpty() && value.text().endsWith(KotlinHint.NOT_NULL.comment())) {
-            keep(value.as(Value.Kind.COMPUTED));
+            keep(value.as(StackValue.Kind.COMPUTED));
         } else if (value.isStable()) {
             value.parts().forEach(this::discard);
-        } else if (value.kind() != Value.Kind.LAMBDA
+        } else if (value.kind() != StackValue.Kind.LAMBDA
                 && Marks.POSITION.matcher(value.text()).lookingAt()
                 && KotlinHint.strip(value.text()).endsWith(")")) {
             emit(value.text() + ";");
@@ -205,7 +205,7 @@ final class Body {
     }
 
     /** Writes a call that only checks a value, which has just been taken from the stack. */
-    void check(Value value, KotlinHint hint) {
+    void check(StackValue value, KotlinHint hint) {
         int load =
                 code.at(code.previous(at)).code() == Opcodes.LDC ? code.previous(code.previous(at)) : code.previous(at);
         boolean isUsedNext = code.at(load).code() == Opcodes.ILOAD
@@ -214,10 +214,10 @@ final class Body {
         if (isUsedNext && hint == KotlinHint.NOT_NULL) {
             at = code.next(at);
             push(value.with(hint));
-        } else if (isUsedNext && value.isVariable() && !stack.stream().allMatch(Value::isStable)) {
+        } else if (isUsedNext && value.isVariable() && !stack.stream().allMatch(StackValue::isStable)) {
             // A statement would cut the expression around it in two.
             at = code.next(at);
-            push(value.with(hint).as(Value.Kind.COMPUTED));
+            push(value.with(hint).as(StackValue.Kind.COMPUTED));
         } else if (hint == KotlinHint.OR_THROW) {
             discard(value);
             // The result itself is not read, so that an update count in it does not seem to be used.
@@ -229,7 +229,7 @@ final class Body {
     }
 
     /** Returns a value that has just been taken from the stack as one that can be used several times. */
-    Value keep(Value value) {
+    StackValue keep(StackValue value) {
         if (!value.isStable()) {
             stack.replaceAll(this::stable);
         }
@@ -237,32 +237,32 @@ final class Body {
     }
 
     /** Replaces the copies of an object on the stack, after its constructor has been called. */
-    void initialize(Value created, Value object) {
+    void initialize(StackValue created, StackValue object) {
         if (stack.isEmpty() || !stack.get(stack.size() - 1).equals(created)) {
             discard(object);
             return;
         }
         pop();
         boolean isShared = stack.contains(created) || variables.containsValue(created);
-        Value result = isShared ? keep(object) : object;
+        StackValue result = isShared ? keep(object) : object;
         stack.replaceAll(each -> each.equals(created) ? result : each);
         stack.add(result);
     }
 
-    private Value stable(Value value) {
+    private StackValue stable(StackValue value) {
         if (value.isStable()) {
             return value;
         }
-        Value variable = newVariable("value", value.type());
+        StackValue variable = newVariable("value", value.type());
         statements.assign(at, mark(), variable.text(), value.to(value.type()));
         return variable.as(
-                value.kind() == Value.Kind.COMPUTED || value.kind() == Value.Kind.COMPARISON
-                        ? Value.Kind.STABLE
+                value.kind() == StackValue.Kind.COMPUTED || value.kind() == StackValue.Kind.COMPARISON
+                        ? StackValue.Kind.STABLE
                         : value.kind());
     }
 
-    private Value newVariable(String name, String type) {
-        return Value.stable(statements.declare(name, unit.classes().type(type)), type);
+    private StackValue newVariable(String name, String type) {
+        return StackValue.stable(statements.declare(name, unit.classes().type(type)), type);
     }
 
     private void run() {
@@ -280,7 +280,7 @@ final class Body {
             }
             enter(at);
             if (handlers.containsKey(at)) {
-                stack.add(Value.stable(statements.caughtAt(at), handlers.get(at)));
+                stack.add(StackValue.stable(statements.caughtAt(at), handlers.get(at)));
             }
             execute(code.at(at));
             if (code.at(at).fallsThrough()
@@ -292,12 +292,12 @@ final class Body {
         }
     }
 
-    private void bind(int slot, Value value) {
+    private void bind(int slot, StackValue value) {
         int variable = webs.stored(Webs.onEntry(slot));
         if (webs.isReassigned(variable)) {
-            Value copy = newVariable("parameter", value.type());
+            StackValue copy = newVariable("parameter", value.type());
             statements.assignFirst(copy.text(), value.to(value.type()));
-            variables.put(variable, copy.as(Value.Kind.COMPUTED));
+            variables.put(variable, copy.as(StackValue.Kind.COMPUTED));
         } else {
             variables.put(variable, value);
         }
@@ -317,31 +317,32 @@ final class Body {
         stack.clear();
         for (int i = 0; !incoming.isEmpty() && i < incoming.get(0).stack().size(); i++) {
             int depth = i;
-            List<Value> values =
+            List<StackValue> values =
                     incoming.stream().map(edge -> edge.stack().get(depth)).toList();
             if (values.size() == 1
                     || (values.get(0).isStable() && values.stream().distinct().count() == 1)) {
                 stack.add(values.get(0));
                 continue;
             }
-            String type = values.stream().allMatch(Value::isTruthValue)
+            String type = values.stream().allMatch(StackValue::isTruthValue)
                     ? "boolean"
                     : values.stream()
-                            .map(Value::type)
-                            .filter(each -> !each.equals(Value.OBJECT) && !each.equals("boolean"))
+                            .map(StackValue::type)
+                            .filter(each -> !each.equals(StackValue.OBJECT) && !each.equals("boolean"))
                             .findFirst()
-                            .orElse(Value.OBJECT);
-            Value joined = newVariable(
-                    "value", values.stream().anyMatch(Value.stable("", type)::differsFrom) ? Value.OBJECT : type);
+                            .orElse(StackValue.OBJECT);
+            StackValue joined = newVariable(
+                    "value",
+                    values.stream().anyMatch(StackValue.stable("", type)::differsFrom) ? StackValue.OBJECT : type);
             incoming.forEach(edge -> statements.assign(
                     edge.from(), mark(), joined.text(), edge.stack().get(depth).to(type)));
             stack.add(joined);
         }
     }
 
-    private void execute(Instruction opcode) {
+    private void execute(BytecodeInstruction opcode) {
         int op = opcode.code();
-        Optional<Value> constant = Operations.constant(opcode);
+        Optional<StackValue> constant = Operations.constant(opcode);
         if (constant.isPresent()) {
             push(constant.get());
         } else if (!opcode.targets().isEmpty()) {
@@ -349,12 +350,12 @@ final class Body {
         } else if (opcode.node() instanceof LdcInsnNode load) {
             push(Fields.constant(this, load.cst));
         } else if (op == Opcodes.ILOAD) {
-            push(variables.getOrDefault(webs.loaded(at), Value.UNKNOWN));
+            push(variables.getOrDefault(webs.loaded(at), StackValue.UNKNOWN));
         } else if (op == Opcodes.ISTORE) {
             store(pop());
         } else if (op == Opcodes.IINC) {
             int step = ((IincInsnNode) opcode.node()).incr;
-            emit(variables.getOrDefault(webs.loaded(at), Value.UNKNOWN).text()
+            emit(variables.getOrDefault(webs.loaded(at), StackValue.UNKNOWN).text()
                     + (step == 1 ? "++;" : " += " + step + ";"));
         } else if (op >= Opcodes.POP && op <= Opcodes.SWAP) {
             rearrange(op);
@@ -370,9 +371,9 @@ final class Body {
             new Calls(this).invoke(op, unit.classes().inPart(method));
         } else if (opcode.node() instanceof InvokeDynamicInsnNode dynamic) {
             call = unit.ledger().expect(dynamic.name);
-            push(new Closures(this).dynamic(dynamic));
+            push(new ClosureDecompiler(this).dynamic(dynamic));
         } else if (op == Opcodes.NEW) {
-            push(new Value("new" + at, opcode.type(), Value.Kind.UNINITIALIZED, List.of()));
+            push(new StackValue("new" + at, opcode.type(), StackValue.Kind.UNINITIALIZED, List.of()));
         } else if (op == Opcodes.ATHROW) {
             emit("throw " + pop().source() + ";");
         } else if (code.checksForNull(at)) {
@@ -388,7 +389,7 @@ final class Body {
                 || code.local(code.at(from).operand(), code.next(from)).isEmpty();
     }
 
-    private void store(Value value) {
+    private void store(StackValue value) {
         int variable = webs.stored(at);
         Optional<Code.Local> local = code.local(webs.slot(at), code.next(at));
         boolean isReassigned = webs.isReassigned(variable);
@@ -396,41 +397,43 @@ final class Body {
                 && KotlinLibrary.isPair(value.type())
                 && !value.parts().isEmpty()) {
             // The halves stay apart, so that a map can still take them as a key and a value.
-            List<Value> halves = value.parts().stream().map(this::keep).toList();
+            List<StackValue> halves = value.parts().stream().map(this::keep).toList();
             variables.put(
                     variable,
-                    new Value(
+                    new StackValue(
                             "new kotlin.Pair(" + halves.get(0).source() + ", "
                                     + halves.get(1).source() + ")",
                             value.type(),
-                            Value.Kind.STABLE,
+                            StackValue.Kind.STABLE,
                             halves));
             return;
         }
-        boolean isFilled = value.kind() == Value.Kind.ARRAY
+        boolean isFilled = value.kind() == StackValue.Kind.ARRAY
                 && (local.isPresent() || !value.parts().isEmpty());
         if (!isReassigned && value.isStable() && !isFilled) {
             variables.put(variable, value);
             return;
         }
         stack.replaceAll(this::stable);
-        Value target = variables.computeIfAbsent(variable, key -> {
+        StackValue target = variables.computeIfAbsent(variable, key -> {
             String type = local.map(Code.Local::type)
-                    .filter(each -> !each.equals(Value.OBJECT) && (isReassigned || KotlinClasses.isPrimitive(each)))
+                    .filter(each ->
+                            !each.equals(StackValue.OBJECT) && (isReassigned || KotlinClasses.isPrimitive(each)))
                     .orElse(value.type());
             String name = local.map(each ->
                             each.name().replaceAll("^\\$this\\$.*", "receiver").replace("$iv", ""))
                     .orElse("value");
-            boolean isPlain = value.kind() == Value.Kind.COMPUTED || value.kind() == Value.Kind.COMPARISON || isFilled;
+            boolean isPlain =
+                    value.kind() == StackValue.Kind.COMPUTED || value.kind() == StackValue.Kind.COMPARISON || isFilled;
             return newVariable(name, type)
-                    .as(isReassigned ? Value.Kind.COMPUTED : isPlain ? Value.Kind.STABLE : value.kind());
+                    .as(isReassigned ? StackValue.Kind.COMPUTED : isPlain ? StackValue.Kind.STABLE : value.kind());
         });
         if (isReassigned
                 && target.differsFrom(value)
                 && local.filter(each -> each.type().equals(target.type())).isEmpty()
                 && !unit.classes().isSubtype(value.type(), target.type())) {
             statements.widen(target.text());
-            variables.put(variable, target.typed(Value.OBJECT));
+            variables.put(variable, target.typed(StackValue.OBJECT));
         }
         statements.assign(at, mark(), target.text(), value.to(target.type()));
     }
@@ -458,7 +461,7 @@ final class Body {
         if (isInlined) {
             return;
         }
-        Optional<Value> value = op == Opcodes.RETURN
+        Optional<StackValue> value = op == Opcodes.RETURN
                 ? Optional.empty()
                 : Optional.of(pop()).filter(each -> !each.type().equals("kotlin.Unit") || !each.isStable());
         pop(stack.size()).forEach(this::discard);
@@ -467,9 +470,9 @@ final class Body {
         }
     }
 
-    private void branch(Instruction opcode) {
+    private void branch(BytecodeInstruction opcode) {
         List<Integer> targets = opcode.targets();
-        List<Statements.Jump> jumps = new ArrayList<>();
+        List<BlockBuilder.Jump> jumps = new ArrayList<>();
         pop(code.droppedOperands(at)).forEach(this::discard);
         if (opcode.code() == Opcodes.TABLESWITCH || opcode.code() == Opcodes.LOOKUPSWITCH) {
             String selector = mark() + keep(pop()).text();
@@ -478,13 +481,13 @@ final class Body {
                 int key = opcode.node() instanceof TableSwitchInsnNode table
                         ? table.min + i - 1
                         : ((LookupSwitchInsnNode) opcode.node()).keys.get(i - 1);
-                jumps.add(new Statements.Jump(selector + " == " + key, selector + " != " + key, targets.get(i)));
+                jumps.add(new BlockBuilder.Jump(selector + " == " + key, selector + " != " + key, targets.get(i)));
             }
         }
         jumps.add(
                 opcode.fallsThrough()
                         ? Operations.test(opcode, this, mark())
-                        : new Statements.Jump("", "", targets.get(0)));
+                        : new BlockBuilder.Jump("", "", targets.get(0)));
         if (opcode.fallsThrough() && pushesTruthValue(jumps.get(0))) {
             return;
         }
@@ -492,7 +495,7 @@ final class Body {
         if (opcode.code() != Opcodes.GOTO) {
             stack.replaceAll(this::stable);
         }
-        for (Statements.Jump jump : jumps) {
+        for (BlockBuilder.Jump jump : jumps) {
             boolean isNext = jumps.size() == 1
                     && jump.condition().isEmpty()
                     && Objects.equals(code.instructions().higherKey(at), jump.target());
@@ -504,7 +507,7 @@ final class Body {
     }
 
     /** Turns a test that only chooses between 1 and 0 into an expression, and skips its instructions. */
-    private boolean pushesTruthValue(Statements.Jump jump) {
+    private boolean pushesTruthValue(BlockBuilder.Jump jump) {
         int first = code.next(at);
         int skip = code.next(first);
         int second = code.next(skip);
@@ -518,7 +521,7 @@ final class Body {
                 || jumpsTo.containsKey(skip)) {
             return false;
         }
-        push(Value.computed(
+        push(StackValue.computed(
                 "(" + (code.at(first).code() == Opcodes.ICONST_1 ? jump.negation() : jump.condition()) + ")",
                 "boolean"));
         at = second;

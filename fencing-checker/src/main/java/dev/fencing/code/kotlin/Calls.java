@@ -1,9 +1,9 @@
 package dev.fencing.code.kotlin;
 
+import dev.fencing.code.classpath.BytecodeInstruction;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.kotlin.CallLedger.Dropped;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
@@ -29,11 +29,11 @@ record Calls(Body body) {
     private static final Pattern MARGIN = Pattern.compile("(\\\\n|^[^\"]*+\")[ \\t]*+\\|");
 
     void invoke(int code, Ref method) {
-        List<Value> arguments = body.pop(method.parameters().size());
+        List<StackValue> arguments = body.pop(method.parameters().size());
         call(code, method, code == Opcodes.INVOKESTATIC ? Optional.empty() : Optional.of(body.pop()), arguments);
     }
 
-    void call(int code, Ref method, Optional<Value> receiver, List<Value> arguments) {
+    void call(int code, Ref method, Optional<StackValue> receiver, List<StackValue> arguments) {
         Optional<ClassFile> owner = classes().find(method.owner());
         Optional<Declared> declared = owner.flatMap(type -> type.method(method.name(), method.parameters()));
         if (method.name().endsWith(DEFAULT)
@@ -44,10 +44,10 @@ record Calls(Body body) {
         } else if (declared.isPresent() && isAccessor(declared.get(), receiver)) {
             body.dropCall(Dropped.INLINED);
             // Only an accessor is sure to evaluate each of its arguments once.
-            List<Value> values = Stream.concat(receiver.stream(), arguments.stream())
+            List<StackValue> values = Stream.concat(receiver.stream(), arguments.stream())
                     .map(each -> method.name().startsWith("access$") ? each : body.keep(each))
                     .toList();
-            List<String> types = Stream.concat(receiver.map(Value::type).stream(), method.parameters().stream())
+            List<String> types = Stream.concat(receiver.map(StackValue::type).stream(), method.parameters().stream())
                     .toList();
             inline(owner.orElseThrow(), new Code(declared.get()), Body.slots(values, types))
                     .ifPresent(body::push);
@@ -66,7 +66,7 @@ record Calls(Body body) {
                             ? isSuper ? "super." : ""
                             : withOwner(each, method).source() + ".")
                     .orElse(classes().type(method.owner()) + ".");
-            Value result = Value.computed(
+            StackValue result = StackValue.computed(
                     body.callMark()
                             + target
                             + body.callMark()
@@ -81,10 +81,11 @@ record Calls(Body body) {
      * A receiver without a class, as after the branches of an {@code if}, gets that of the instruction. So does an
      * object of a library, whose static fields the analysis does not know.
      */
-    Value withOwner(Value receiver, Ref method) {
+    StackValue withOwner(StackValue receiver, Ref method) {
         boolean isLibraryObject =
                 classes().find(receiver.type()).isEmpty() && receiver.text().matches("[\\w.]+\\.INSTANCE\\$?");
-        return (receiver.type().equals(Value.OBJECT) || isLibraryObject) && !KotlinLibrary.isGeneric(method.owner())
+        return (receiver.type().equals(StackValue.OBJECT) || isLibraryObject)
+                        && !KotlinLibrary.isGeneric(method.owner())
                 ? receiver.castTo(method.owner(), classes())
                 : receiver;
     }
@@ -94,10 +95,10 @@ record Calls(Body body) {
     }
 
     /** Whether a method is one that the compiler has added, so that its code belongs at the call. */
-    private boolean isAccessor(Declared method, Optional<Value> receiver) {
+    private boolean isAccessor(Declared method, Optional<StackValue> receiver) {
         Getters getters = new Getters(classes());
-        return Declarations.isLambda(method)
-                || Declarations.isAdapter(method)
+        return ClassDecompiler.isLambda(method)
+                || ClassDecompiler.isAdapter(method)
                 || (method.is(Opcodes.ACC_PRIVATE) && method.ref().owner().endsWith("$DefaultImpls"))
                 || getters.constant(method).isPresent()
                 || (receiver.filter(each -> each.text().matches("(?:[\\w.$]+\\.)?this")
@@ -106,22 +107,23 @@ record Calls(Body body) {
                         && getters.returnsOwnField(method));
     }
 
-    private Optional<Value> inline(ClassFile owner, Code code, Map<Integer, Value> slots) {
-        return new Body(body.unit(), owner, code, new Body.Context(slots, Value.OBJECT, body.position()))
+    private Optional<StackValue> inline(ClassFile owner, Code code, Map<Integer, StackValue> slots) {
+        return new Body(body.unit(), owner, code, new Body.Context(slots, StackValue.OBJECT, body.position()))
                 .inlineInto(body);
     }
 
-    private void construct(Ref method, Value created, List<Value> arguments) {
-        if (created.kind() != Value.Kind.UNINITIALIZED) {
+    private void construct(Ref method, StackValue created, List<StackValue> arguments) {
+        if (created.kind() != StackValue.Kind.UNINITIALIZED) {
             boolean isOwn = method.owner().equals(body.file().name());
             body.context()
                     .construction()
                     .callSuper(body.callMark() + (isOwn ? "this" : "super") + list(method, arguments));
         } else if (classes().isAnonymous(method.owner())) {
             body.dropCall(Dropped.CLOSURE);
-            body.initialize(created, new Closures(body).create(method.owner(), method.parameters(), arguments));
+            body.initialize(
+                    created, new ClosureDecompiler(body).create(method.owner(), method.parameters(), arguments));
         } else {
-            Value object = Value.computed(
+            StackValue object = StackValue.computed(
                     body.callMark() + "new " + classes().type(method.owner()) + list(method, arguments),
                     method.owner());
             body.initialize(created, object.as(Coroutines.kindOf(method, Optional.empty(), arguments)));
@@ -129,7 +131,7 @@ record Calls(Body body) {
     }
 
     /** Calls the function itself, with the default values of the arguments that the bit masks leave out. */
-    private void withDefaults(Ref stub, Optional<Value> created, List<Value> given) {
+    private void withDefaults(Ref stub, Optional<StackValue> created, List<StackValue> given) {
         boolean isConstructor = stub.name().equals(CONSTRUCTOR);
         String name = isConstructor
                 ? CONSTRUCTOR
@@ -151,13 +153,13 @@ record Calls(Body body) {
                 && owner.flatMap(file -> file.method(name, types))
                         .filter(each -> each.is(Opcodes.ACC_STATIC) && type.equals(stub.owner()))
                         .isEmpty();
-        List<Value> arguments = new ArrayList<>(given.subList(0, count));
+        List<StackValue> arguments = new ArrayList<>(given.subList(0, count));
         if (code.isPresent() && hasMasks) {
             new Defaults(this, owner.orElseThrow(), stub, created)
                     .fill(arguments, given.subList(count, given.size() - 1));
         } else if (hasMasks) {
             // The mask of an extension function does not count its receiver, so only the values show what is left out.
-            arguments.replaceAll(each -> each.equals(Value.NULL) ? Value.DEFAULT : each);
+            arguments.replaceAll(each -> each.equals(StackValue.NULL) ? StackValue.DEFAULT : each);
         }
         Ref method = new Ref(type, name, types, stub.result());
         if (hasReceiver) {
@@ -172,22 +174,22 @@ record Calls(Body body) {
     }
 
     /** Evaluates default values from the method that the compiler has made for them. */
-    private record Defaults(Calls calls, ClassFile owner, Ref stub, Optional<Value> created) {
+    private record Defaults(Calls calls, ClassFile owner, Ref stub, Optional<StackValue> created) {
 
         /** Each default is compiled to: load a mask, push a bit, and, jump if zero, the value, store. */
-        void fill(List<Value> arguments, List<Value> masks) {
+        void fill(List<StackValue> arguments, List<StackValue> masks) {
             Declared method = owner.method(stub.name(), stub.parameters()).orElseThrow();
             Code code = new Code(method);
-            List<String> types = Stream.concat(created.map(Value::type).stream(), stub.parameters().stream())
+            List<String> types = Stream.concat(created.map(StackValue::type).stream(), stub.parameters().stream())
                     .toList();
             List<Integer> slots =
-                    List.copyOf(new TreeSet<>(Body.slots(Collections.nCopies(types.size(), Value.NULL), types)
+                    List.copyOf(new TreeSet<>(Body.slots(Collections.nCopies(types.size(), StackValue.NULL), types)
                             .keySet()));
             int first = created.isPresent() ? 1 : 0;
             for (int at : code.instructions().keySet()) {
                 int and = code.previous(at);
-                Instruction bit = code.at(code.previous(and));
-                Instruction load = code.at(code.previous(code.previous(and)));
+                BytecodeInstruction bit = code.at(code.previous(and));
+                BytecodeInstruction load = code.at(code.previous(code.previous(and)));
                 int mask = slots.indexOf(load.operand()) - first - arguments.size();
                 if (code.at(at).code() != Opcodes.IFEQ
                         || code.at(and).code() != Opcodes.IAND
@@ -196,7 +198,7 @@ record Calls(Body body) {
                         || mask >= masks.size()) {
                     continue;
                 }
-                Value bits = Operations.constant(bit).orElseThrow();
+                StackValue bits = Operations.constant(bit).orElseThrow();
                 if ((number(masks.get(mask)) & number(bits)) != 0) {
                     int store = code.previous(code.at(at).targets().get(0));
                     int index = slots.indexOf(code.at(store).operand()) - first;
@@ -208,19 +210,19 @@ record Calls(Body body) {
                             arguments.set(i, calls.body().keep(arguments.get(i)));
                         }
                     }
-                    List<Value> known =
+                    List<StackValue> known =
                             Stream.concat(created.stream(), arguments.stream()).toList();
                     if (code.at(store).code() == Opcodes.ISTORE) {
                         arguments.set(
                                 index,
                                 calls.inline(owner, value, Body.slots(known, types))
-                                        .orElse(Value.UNKNOWN));
+                                        .orElse(StackValue.UNKNOWN));
                     }
                 }
             }
         }
 
-        private static int number(Value constant) {
+        private static int number(StackValue constant) {
             return Integer.parseInt(constant.text().replaceAll("[()]", ""));
         }
     }
@@ -231,8 +233,8 @@ record Calls(Body body) {
     }
 
     /** Writes a call of Kotlin's library as the Java code with the same meaning, and returns whether there is any. */
-    private boolean replaced(Ref method, List<Value> values) {
-        Optional<Value> coroutine = Coroutines.start(body, method, values);
+    private boolean replaced(Ref method, List<StackValue> values) {
+        Optional<StackValue> coroutine = Coroutines.start(body, method, values);
         Optional<String> template = KotlinLibrary.inJava(method.owner(), method.name(), values.size())
                 .or(() -> KotlinLibrary.asMutator(method.owner(), method.name(), method.parameters()))
                 // The Java form of mapOf needs both halves of each pair.
@@ -243,15 +245,15 @@ record Calls(Body body) {
         } else if (method.owner().equals("kotlin.text.StringsKt")
                 && method.name().equals("trimMargin")) {
             body.dropCall(Dropped.OPERATOR);
-            body.push(Value.computed(withoutMargin(values.get(0).source(), values.get(1)), Value.STRING));
+            body.push(StackValue.computed(withoutMargin(values.get(0).source(), values.get(1)), StackValue.STRING));
         } else if (method.name().equals("getEntries") && method.result().equals("kotlin.enums.EnumEntries")) {
-            body.push(Value.computed(
+            body.push(StackValue.computed(
                     body.callMark() + "java.util.Arrays.asList(" + classes().type(method.owner()) + ".values())",
                     "java.util.List"));
         } else if (method.owner().startsWith("kotlin.") && method.name().equals("joinToString")) {
             values.subList(4, 6).forEach(body::discard);
-            body.push(
-                    Value.computed(body.callMark() + joined(method.parameters().get(0), values), Value.STRING));
+            body.push(StackValue.computed(
+                    body.callMark() + joined(method.parameters().get(0), values), StackValue.STRING));
         } else if (KotlinLibrary.isPair(method.owner())
                 && HALVES.contains(method.name())
                 && values.get(0).isStable()
@@ -260,30 +262,30 @@ record Calls(Body body) {
             body.push(values.get(0).parts().get(HALVES.indexOf(method.name()) % 2));
         } else if (method.owner().equals("kotlin.Lazy")
                 && method.name().equals("getValue")
-                && body.context().result().equals(Value.STRING)
+                && body.context().result().equals(StackValue.STRING)
                 && body.isGetter()) {
             // The field may be declared as the string itself.
-            body.push(Value.computed(body.callMark() + values.get(0).source() + ".toString()", Value.STRING));
+            body.push(StackValue.computed(body.callMark() + values.get(0).source() + ".toString()", StackValue.STRING));
         } else if (template.isEmpty()) {
             return false;
         } else if (template.get().isEmpty()) {
             body.dropCall(Dropped.NO_EFFECT);
             KotlinLibrary.hint(method.owner(), method.name())
                     .ifPresentOrElse(hint -> body.check(values.get(0), hint), () -> values.forEach(body::discard));
-            body.push(Value.NULL.typed(method.result()));
+            body.push(StackValue.NULL.typed(method.result()));
         } else if (template.get().equals("$0")) {
             body.dropCall(Dropped.CONVERSION);
             values.stream().skip(1).forEach(body::discard);
-            Value value = KotlinLibrary.hint(method.owner(), method.name())
+            StackValue value = KotlinLibrary.hint(method.owner(), method.name())
                     .map(values.get(0)::with)
                     .orElse(values.get(0));
             String from = method.parameters().isEmpty()
                     ? value.type()
                     : method.parameters().get(0);
             body.push(
-                    value.kind() == Value.Kind.ARRAY
+                    value.kind() == StackValue.Kind.ARRAY
                             ? value
-                            : new Value(value.to(from), method.result(), value.kind(), value.parts()));
+                            : new StackValue(value.to(from), method.result(), value.kind(), value.parts()));
         } else {
             IntStream.range(0, values.size())
                     .filter(i ->
@@ -295,32 +297,32 @@ record Calls(Body body) {
                             found.group(1).equals("*")
                                     ? spread(values, method.result().endsWith("Map"))
                                     : argument(values.get(Integer.parseInt(found.group(1))), found.start() == 0)));
-            List<Value> pair = method.owner().equals("kotlin.TuplesKt") ? List.copyOf(values) : List.of();
+            List<StackValue> pair = method.owner().equals("kotlin.TuplesKt") ? List.copyOf(values) : List.of();
             if (!pair.isEmpty()) {
                 body.dropCall(Dropped.OPERATOR);
             }
-            body.push(new Value(body.callMark() + text, method.result(), Value.Kind.COMPUTED, pair));
+            body.push(new StackValue(body.callMark() + text, method.result(), StackValue.Kind.COMPUTED, pair));
         }
         return true;
     }
 
     /** A margin that is not in the expression's own literals is removed wherever the analysis finds it. */
-    private static String withoutMargin(String string, Value prefix) {
-        boolean isUsual = prefix.equals(Value.DEFAULT);
+    private static String withoutMargin(String string, StackValue prefix) {
+        boolean isUsual = prefix.equals(StackValue.DEFAULT);
         return isUsual && MARGIN.matcher(string).find()
                 ? MARGIN.matcher(string).replaceAll("$1")
                 : string + ".replace(" + (isUsual ? "\"|\"" : prefix.text()) + ", \" \")";
     }
 
     /** The arguments are the elements, the separator, the prefix, the suffix, two for a limit, and a function. */
-    private static String joined(String type, List<Value> values) {
+    private static String joined(String type, List<StackValue> values) {
         List<String> texts = IntStream.of(1, 2, 3)
-                .mapToObj(i -> values.get(i).equals(Value.DEFAULT)
+                .mapToObj(i -> values.get(i).equals(StackValue.DEFAULT)
                         ? i == 1 ? "\", \"" : "\"\""
                         : values.get(i).text())
                 .toList();
         String elements = values.get(0).source();
-        boolean maps = !values.get(6).equals(Value.DEFAULT);
+        boolean maps = !values.get(6).equals(StackValue.DEFAULT);
         boolean isSequence = type.equals("kotlin.sequences.Sequence");
         if (!maps && !isSequence) {
             return "(" + texts.get(1) + " + String.join(" + texts.get(0) + ", " + elements + ") + " + texts.get(2)
@@ -333,24 +335,24 @@ record Calls(Body body) {
                 + ".collect(java.util.stream.Collectors.joining(" + String.join(", ", texts) + "))";
     }
 
-    private static String argument(Value value, boolean isReceiver) {
+    private static String argument(StackValue value, boolean isReceiver) {
         return isReceiver ? value.source() : value.to(value.type());
     }
 
     /** Lists the elements of an array, or both halves of each pair of a map. */
-    private static String spread(List<Value> values, boolean isMap) {
+    private static String spread(List<StackValue> values, boolean isMap) {
         return elements(values)
                 .flatMap(each -> isMap ? each.parts().stream() : Stream.of(each))
                 .map(each -> each.to(each.type()))
                 .collect(Collectors.joining(", "));
     }
 
-    private static Stream<Value> elements(List<Value> values) {
+    private static Stream<StackValue> elements(List<StackValue> values) {
         return values.stream()
-                .flatMap(each -> each.kind() == Value.Kind.ARRAY ? each.parts().stream() : Stream.of(each));
+                .flatMap(each -> each.kind() == StackValue.Kind.ARRAY ? each.parts().stream() : Stream.of(each));
     }
 
-    private String list(Ref method, List<Value> arguments) {
+    private String list(Ref method, List<StackValue> arguments) {
         boolean mayVary = classes()
                 .find(method.owner())
                 .flatMap(type -> type.method(method.name(), method.parameters()))
@@ -358,9 +360,12 @@ record Calls(Body body) {
                 .orElse(true);
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {
-            Value argument = arguments.get(i);
+            StackValue argument = arguments.get(i);
             String type = method.parameters().get(i);
-            if (mayVary && i == arguments.size() - 1 && argument.kind() == Value.Kind.ARRAY && type.endsWith("[]")) {
+            if (mayVary
+                    && i == arguments.size() - 1
+                    && argument.kind() == StackValue.Kind.ARRAY
+                    && type.endsWith("[]")) {
                 argument.parts().forEach(each -> texts.add(each.to(each.type())));
             } else {
                 texts.add(argument.to(type));

@@ -1,9 +1,9 @@
 package dev.fencing.code.kotlin;
 
+import dev.fencing.code.classpath.BytecodeInstruction;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,8 +44,8 @@ final class Code {
 
     private final Declared method;
     private final int end;
-    private final NavigableMap<Integer, Instruction> all = new TreeMap<>();
-    private final NavigableMap<Integer, Instruction> live = new TreeMap<>();
+    private final NavigableMap<Integer, BytecodeInstruction> all = new TreeMap<>();
+    private final NavigableMap<Integer, BytecodeInstruction> live = new TreeMap<>();
     private final NavigableMap<Integer, Integer> lines = new TreeMap<>();
     private final List<Handler> ranges = new ArrayList<>();
     private final List<Local> locals = new ArrayList<>();
@@ -55,13 +55,13 @@ final class Code {
     Code(Declared method) {
         this.method = method;
         MethodNode node = method.method().orElseThrow();
-        Instruction.of(node).forEach((at, each) -> all.put(at, normalized(each)));
+        BytecodeInstruction.of(node).forEach((at, each) -> all.put(at, normalized(each)));
         end = 2 * (node.instructions.indexOf(at(all.lastKey()).node()) + 1);
         for (TryCatchBlockNode each : node.tryCatchBlocks) {
             Handler range = new Handler(
-                    Instruction.offset(node, each.start),
-                    Instruction.offset(node, each.end),
-                    Instruction.offset(node, each.handler),
+                    BytecodeInstruction.offset(node, each.start),
+                    BytecodeInstruction.offset(node, each.end),
+                    BytecodeInstruction.offset(node, each.handler),
                     each.type == null ? "java.lang.Throwable" : ClassFile.binary(each.type));
             if (range.start() < range.at()) {
                 ranges.add(range);
@@ -83,7 +83,7 @@ final class Code {
         }
     }
 
-    NavigableMap<Integer, Instruction> instructions() {
+    NavigableMap<Integer, BytecodeInstruction> instructions() {
         return live;
     }
 
@@ -91,8 +91,8 @@ final class Code {
         return method;
     }
 
-    Instruction at(int offset) {
-        return all.getOrDefault(offset, Instruction.NOP);
+    BytecodeInstruction at(int offset) {
+        return all.getOrDefault(offset, BytecodeInstruction.NOP);
     }
 
     int next(int offset) {
@@ -127,7 +127,7 @@ final class Code {
     List<Handler> handlers() {
         Map<Integer, Handler> merged = new TreeMap<>();
         for (Handler range : ranges) {
-            NavigableMap<Integer, Instruction> covered = live.subMap(range.start(), true, range.end(), false);
+            NavigableMap<Integer, BytecodeInstruction> covered = live.subMap(range.start(), true, range.end(), false);
             if (!covered.isEmpty() && live.containsKey(range.at())) {
                 merged.merge(
                         range.at(),
@@ -185,7 +185,7 @@ final class Code {
                         && !targets.contains(at)
                         && !targets.contains(previous(at))
                         && (next(copy) == at || at(next(copy)).code() <= Opcodes.LDC)) {
-                    all.subMap(copy, true, at, true).replaceAll((offset, opcode) -> Instruction.NOP);
+                    all.subMap(copy, true, at, true).replaceAll((offset, opcode) -> BytecodeInstruction.NOP);
                     nullChecks.add(at);
                 }
             }
@@ -200,23 +200,23 @@ final class Code {
         if (marker.isEmpty()) {
             return 0;
         }
-        Instruction store = at(next(marker.get()));
+        BytecodeInstruction store = at(next(marker.get()));
         int slot = store.code() == Opcodes.ISTORE ? store.operand() : -1;
         for (int at : List.copyOf(all.keySet())) {
             if (at(at).code() == Opcodes.IF_ACMPNE
                     && (loads(previous(at), slot) || uses(previous(at), "getCOROUTINE_SUSPENDED"))) {
-                all.put(at, Instruction.jump(at(at).targets().get(0)));
+                all.put(at, BytecodeInstruction.jump(at(at).targets().get(0)));
                 droppedOperands.put(at, 2);
             }
         }
         for (int at : List.copyOf(all.keySet())) {
             if (at(at).code() == Opcodes.TABLESWITCH && uses(previous(at), "label")) {
                 int start = at(at).targets().get(1);
-                all.put(at, Instruction.jump(start));
+                all.put(at, BytecodeInstruction.jump(start));
                 droppedOperands.put(at, 1);
                 // A function that has not been suspended yet has no failure to resume with.
                 if (uses(next(start), "throwOnFailure")) {
-                    all.subMap(start, true, next(start), true).replaceAll((offset, opcode) -> Instruction.NOP);
+                    all.subMap(start, true, next(start), true).replaceAll((offset, opcode) -> BytecodeInstruction.NOP);
                 }
                 // A lambda loads its arguments before the switch, where a function only creates its state.
                 return method.name().equals("invokeSuspend") ? 0 : start;
@@ -228,13 +228,13 @@ final class Code {
     private void readDebugTables(MethodNode method) {
         for (AbstractInsnNode each : method.instructions) {
             if (each instanceof LineNumberNode line) {
-                lines.put(Instruction.offset(method, line), line.line);
+                lines.put(BytecodeInstruction.offset(method, line), line.line);
             }
         }
         for (LocalVariableNode each : method.localVariables) {
             locals.add(new Local(
-                    Instruction.offset(method, each.start),
-                    Instruction.offset(method, each.end),
+                    BytecodeInstruction.offset(method, each.start),
+                    BytecodeInstruction.offset(method, each.end),
                     VALUE_PARAMETER.matcher(each.name).replaceFirst("$1"),
                     Type.getType(each.desc).getClassName(),
                     each.index));
@@ -242,9 +242,9 @@ final class Code {
     }
 
     /** Gives all loads one opcode, and all stores another. */
-    private static Instruction normalized(Instruction opcode) {
+    private static BytecodeInstruction normalized(BytecodeInstruction opcode) {
         return opcode.node() instanceof VarInsnNode
-                ? new Instruction(
+                ? new BytecodeInstruction(
                         opcode.code() < Opcodes.ISTORE ? Opcodes.ILOAD : Opcodes.ISTORE,
                         opcode.operand(),
                         List.of(),

@@ -1,7 +1,7 @@
 package dev.fencing.code.kotlin;
 
+import dev.fencing.code.classpath.BytecodeInstruction;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,13 +21,13 @@ record Fields(Body body) {
     private static final List<String> ARRAYS =
             List.of("boolean", "char", "float", "double", "byte", "short", "int", "long");
 
-    static Value constant(Body body, Object constant) {
+    static StackValue constant(Body body, Object constant) {
         KotlinClasses classes = body.unit().classes();
         if (constant instanceof Type type) {
-            return Value.stable(classes.type(type.getClassName()) + ".class", "java.lang.Class");
+            return StackValue.stable(classes.type(type.getClassName()) + ".class", "java.lang.Class");
         }
         String text = (String) constant;
-        return Value.stable(
+        return StackValue.stable(
                 body.mark()
                         + classes.constants(text).stream()
                                 .filter(field -> body.unit().source().mentions(field.name()))
@@ -35,16 +35,17 @@ record Fields(Body body) {
                                         field -> !body.file().name().startsWith(field.owner())))
                                 .map(field -> classes.type(field.owner()) + "." + classes.member(field.name()))
                                 .orElseGet(() -> Marks.literal(text)),
-                Value.STRING);
+                StackValue.STRING);
     }
 
     /** @param isStraight whether the instruction runs whenever its method does */
     void access(int code, Ref field, boolean isStraight) {
         KotlinClasses classes = body.unit().classes();
-        Optional<Value> stored =
+        Optional<StackValue> stored =
                 code == Opcodes.PUTFIELD || code == Opcodes.PUTSTATIC ? Optional.of(body.pop()) : Optional.empty();
-        Value holder = code >= Opcodes.GETFIELD ? body.pop() : Value.stable(classes.type(field.owner()), field.owner());
-        Optional<Value> captured = body.context().captured().apply(field);
+        StackValue holder =
+                code >= Opcodes.GETFIELD ? body.pop() : StackValue.stable(classes.type(field.owner()), field.owner());
+        Optional<StackValue> captured = body.context().captured().apply(field);
         boolean isState = classes.isAnonymous(field.owner())
                 && SPILLED.matcher(field.name()).matches();
         String name =
@@ -57,39 +58,39 @@ record Fields(Body body) {
             } else if (!(isStraight && isOwn && body.context().construction().initialize(body.file(), field, value))) {
                 String appended = "(" + name + " + ";
                 body.emit(
-                        field.result().equals(Value.STRING) && value.startsWith(appended) && value.endsWith(")")
+                        field.result().equals(StackValue.STRING) && value.startsWith(appended) && value.endsWith(")")
                                 ? name + " += (\"\" + " + value.substring(appended.length()) + ";"
                                 : name + " = " + value + ";");
             }
         } else if (captured.isPresent() || isState) {
-            body.push(captured.orElse(Value.UNKNOWN.typed(field.result())));
+            body.push(captured.orElse(StackValue.UNKNOWN.typed(field.result())));
         } else if (field.name().equals("TYPE") && field.owner().startsWith("java.lang.")) {
-            body.push(Value.stable(holder.text() + ".class", field.result()));
+            body.push(StackValue.stable(holder.text() + ".class", field.result()));
         } else if (code == Opcodes.GETSTATIC && classes.isAnonymous(field.owner())) {
-            body.push(new Closures(body).create(field.owner(), List.of(), List.of()));
-        } else if (Coroutines.kindOf(field.result()) != Value.Kind.COMPUTED) {
-            body.push(Value.stable(name, field.result()).as(Coroutines.kindOf(field.result())));
+            body.push(new ClosureDecompiler(body).create(field.owner(), List.of(), List.of()));
+        } else if (Coroutines.kindOf(field.result()) != StackValue.Kind.COMPUTED) {
+            body.push(StackValue.stable(name, field.result()).as(Coroutines.kindOf(field.result())));
         } else {
             boolean isFinal = field.result().equals("kotlin.Unit") || classes.isFinal(field);
             body.push(
                     isFinal && holder.isStable()
-                            ? Value.stable(name, field.result())
-                            : Value.computed(name, field.result()));
+                            ? StackValue.stable(name, field.result())
+                            : StackValue.computed(name, field.result()));
         }
     }
 
     /** @param isLiteral whether a new array is only filled and passed on, as for a variable number of arguments */
-    void arrayOrType(Instruction opcode, boolean isLiteral) {
+    void arrayOrType(BytecodeInstruction opcode, boolean isLiteral) {
         int code = opcode.code();
         KotlinClasses classes = body.unit().classes();
         if (code >= Opcodes.IALOAD && code <= Opcodes.SALOAD) {
-            Value index = body.pop();
-            Value array = body.pop();
+            StackValue index = body.pop();
+            StackValue array = body.pop();
             String type = array.type().endsWith("[]")
                     ? array.type().substring(0, array.type().length() - 2)
-                    : List.of("int", "long", "double", "double", Value.OBJECT, "int", "char", "int")
+                    : List.of("int", "long", "double", "double", StackValue.OBJECT, "int", "char", "int")
                             .get(code - Opcodes.IALOAD);
-            body.push(Value.computed(array.source() + "[" + index.text() + "]", type));
+            body.push(StackValue.computed(array.source() + "[" + index.text() + "]", type));
         } else if (code >= Opcodes.IASTORE && code <= Opcodes.SASTORE) {
             storeElement(body.pop(), body.pop(), body.pop());
         } else if (code == Opcodes.NEWARRAY || code == Opcodes.ANEWARRAY) {
@@ -98,20 +99,23 @@ record Fields(Body body) {
             String size = body.pop().text();
             body.push(
                     isLiteral && size.matches("\\d+")
-                            ? new Value(
-                                    classes.type(element) + "[]", element + "[]", Value.Kind.ARRAY, new ArrayList<>())
-                            : Value.computed(
+                            ? new StackValue(
+                                    classes.type(element) + "[]",
+                                    element + "[]",
+                                    StackValue.Kind.ARRAY,
+                                    new ArrayList<>())
+                            : StackValue.computed(
                                     "(new "
                                             + classes.type(element + "[]")
                                                     .replaceFirst("\\[]", Matcher.quoteReplacement("[" + size + "]"))
                                             + ")",
                                     element + "[]"));
         } else if (code == Opcodes.ARRAYLENGTH) {
-            body.push(Value.computed(body.pop().source() + ".length", "int"));
+            body.push(StackValue.computed(body.pop().source() + ".length", "int"));
         } else if (code == Opcodes.CHECKCAST) {
             body.push(cast(body.pop(), opcode.type()));
         } else if (code == Opcodes.INSTANCEOF) {
-            body.push(Value.computed(
+            body.push(StackValue.computed(
                     "(" + body.pop().source() + " instanceof " + classes.type(opcode.type()) + ")", "boolean"));
         } else if (code == Opcodes.MONITORENTER || code == Opcodes.MONITOREXIT) {
             body.discard(body.pop());
@@ -120,8 +124,8 @@ record Fields(Body body) {
         }
     }
 
-    private void storeElement(Value value, Value index, Value array) {
-        if (array.kind() == Value.Kind.ARRAY) {
+    private void storeElement(StackValue value, StackValue index, StackValue array) {
+        if (array.kind() == StackValue.Kind.ARRAY) {
             array.parts().add(value);
         } else {
             body.emit(array.source() + "[" + index.text() + "] = " + value.to(value.type()) + ";");
@@ -131,18 +135,18 @@ record Fields(Body body) {
     /**
      * Kotlin also casts to supertypes. Those casts are dropped, because they would hide the class and its arguments.
      */
-    private Value cast(Value value, String type) {
+    private StackValue cast(StackValue value, String type) {
         KotlinClasses classes = body.unit().classes();
-        if ((value.kind() != Value.Kind.COMPUTED && value.kind() != Value.Kind.STABLE)
+        if ((value.kind() != StackValue.Kind.COMPUTED && value.kind() != StackValue.Kind.STABLE)
                 || value.text().equals("this")
-                || value.equals(Value.NULL)
+                || value.equals(StackValue.NULL)
                 || classes.isSubtype(value.type(), type)) {
             return value;
         } else if (KotlinLibrary.isGeneric(type)
                 || type.equals("java.lang.Number")
                 || type.equals("java.lang.CharSequence")) {
-            return value.type().equals(Value.OBJECT) ? value.typed(type) : value;
-        } else if (!value.type().equals(Value.OBJECT)
+            return value.type().equals(StackValue.OBJECT) ? value.typed(type) : value;
+        } else if (!value.type().equals(StackValue.OBJECT)
                 && classes.find(type).isEmpty()
                 && KotlinLibrary.isWidened(type)) {
             return value;

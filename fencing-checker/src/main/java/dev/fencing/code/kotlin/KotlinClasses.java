@@ -1,9 +1,9 @@
 package dev.fencing.code.kotlin;
 
+import dev.fencing.code.classpath.BytecodeInstruction;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,7 +87,7 @@ public final class KotlinClasses {
         if (called.isEmpty()) {
             byName.values().stream()
                     .flatMap(type -> type.methods().stream())
-                    .flatMap(each -> Instruction.of(each.method().orElseThrow()).values().stream())
+                    .flatMap(each -> BytecodeInstruction.of(each.method().orElseThrow()).values().stream())
                     .flatMap(each -> each.member().stream())
                     .forEach(call -> called.computeIfAbsent(call.name(), key -> new HashSet<>())
                             .add(call.owner()));
@@ -152,9 +152,9 @@ public final class KotlinClasses {
 
         } else if (isAnonymous(name)) {
             return type(find(name).orElseThrow().supertypes().stream()
-                    .filter(each -> !each.equals(Value.OBJECT))
+                    .filter(each -> !each.equals(StackValue.OBJECT))
                     .findFirst()
-                    .orElse(Value.OBJECT));
+                    .orElse(StackValue.OBJECT));
         }
         return Stream.of(name.split(isLocal(name) ? "\\." : "[.$]", -1))
                 .map(KotlinClasses::identifier)

@@ -41,7 +41,7 @@ public record KotlinFile(
                         && classes.outer(each.name())
                                 .filter(outer -> !classes.isAnonymous(outer))
                                 .isEmpty())
-                .map(each -> new Declarations(unit, each, 0).named(own, isCalledFromJava))
+                .map(each -> new ClassDecompiler(unit, each, 0).named(own, isCalledFromJava))
                 .collect(Collectors.joining());
         String packageName = own.stream()
                 .map(ClassFile::name)

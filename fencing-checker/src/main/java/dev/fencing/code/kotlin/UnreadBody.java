@@ -1,9 +1,9 @@
 package dev.fencing.code.kotlin;
 
+import dev.fencing.code.classpath.BytecodeInstruction;
 import dev.fencing.code.classpath.ClassFile;
 import dev.fencing.code.classpath.ClassFile.Declared;
 import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.classpath.Instruction;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -35,7 +35,9 @@ final class UnreadBody {
     String source(Declared method, String why) {
         statements.add(KotlinLibrary.UNREAD + "(" + Marks.literal(why) + ")");
         for (include(method); !pending.isEmpty(); ) {
-            Instruction.of(pending.pop().method().orElseThrow()).values().forEach(this::add);
+            BytecodeInstruction.of(pending.pop().method().orElseThrow())
+                    .values()
+                    .forEach(this::add);
         }
         return String.join(";\n", statements) + ";\n";
     }
@@ -46,7 +48,7 @@ final class UnreadBody {
         }
     }
 
-    private void add(Instruction instruction) {
+    private void add(BytecodeInstruction instruction) {
         instruction.member().ifPresent(member -> add(instruction.code(), member));
         if (instruction.node() instanceof InvokeDynamicInsnNode call) {
             for (Object argument : call.bsmArgs) {
@@ -67,7 +69,7 @@ final class UnreadBody {
         Ref member = classes.inPart(named);
         Optional<ClassFile> owner = classes.find(member.owner());
         Optional<Declared> hidden = owner.flatMap(type -> type.method(member.name(), member.parameters()))
-                .filter(each -> Declarations.isLambda(each)
+                .filter(each -> ClassDecompiler.isLambda(each)
                         || each.is(Opcodes.ACC_SYNTHETIC)
                         || member.owner().endsWith("$DefaultImpls"));
         String arguments = member.parameters().stream().map(this::unknown).collect(Collectors.joining(", ", "(", ")"));
@@ -88,7 +90,7 @@ final class UnreadBody {
     }
 
     private String unknown(String type) {
-        return Value.UNKNOWN.castTo(type, classes).text();
+        return StackValue.UNKNOWN.castTo(type, classes).text();
     }
 
     private void mention(String text) {

@@ -19,7 +19,7 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
 
     public static final Libraries ALL = new Libraries(List.of(
             FencingRuntime.LIBRARY,
-            Jdbc.LIBRARY,
+            PlainJdbc.LIBRARY,
             SpringJdbc.LIBRARY,
             SpringR2dbc.LIBRARY,
             Jdbi.LIBRARY,
@@ -40,7 +40,7 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
             Jooq.LIBRARY,
             QueryDsl.LIBRARY,
             JavaUtil.LIBRARY,
-            Effects.LIBRARY,
+            ExternalEffects.LIBRARY,
             NonSqlMethods.LIBRARY,
             Assertions.LIBRARY));
 
@@ -103,7 +103,8 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
     /** Whether a type belongs to a library that runs SQL, and not to one that only has other effects. */
     public boolean accessesDatabase(String qualifiedType) {
         return byType.getOrDefault(qualifiedType, List.of()).stream()
-                .anyMatch(each -> !List.of(JavaUtil.LIBRARY, Effects.LIBRARY, NonSqlMethods.LIBRARY, Assertions.LIBRARY)
+                .anyMatch(each -> !List.of(
+                                JavaUtil.LIBRARY, ExternalEffects.LIBRARY, NonSqlMethods.LIBRARY, Assertions.LIBRARY)
                         .contains(each));
     }
 

@@ -14,7 +14,7 @@ public final class LibraryTypes {
     public static final String DEFAULT_REPOSITORY = SpringData.CRUD_REPOSITORY;
 
     /** The type whose methods write the current row of a query. */
-    public static final String RESULT_SET = Jdbc.ROWS;
+    public static final String RESULT_SET = PlainJdbc.ROWS;
 
     /** The types in which a claim method can return an epoch. */
     public static final Set<String> EPOCHS = Set.of(

@@ -50,7 +50,7 @@ public final class CodeSummaries {
     }
 
     /** Summarises a write. The calls that lead to it may pass parts of its statement. */
-    public CodeSummary of(Member member, Write write, List<Step> callers) {
+    public CodeSummary of(Member member, PathWrite write, List<PathStep> callers) {
         Span at = write.at().span();
         boolean opaque = member.isCompiled()
                 || (write.sql().isEmpty()
@@ -63,13 +63,13 @@ public final class CodeSummaries {
                 : of(member, at, write.statements(), callers, opaque);
     }
 
-    private boolean callsCompiledCode(Member member, Write write) {
+    private boolean callsCompiledCode(Member member, PathWrite write) {
         return write.at() instanceof Expression.Call call
                 && graph.body(member).targets(call).stream()
                         .anyMatch(each -> each.isCompiled() && graph.isApplication(each.className()));
     }
 
-    public static boolean hasComputedPart(Write write) {
+    public static boolean hasComputedPart(PathWrite write) {
         return write.statements().stream().anyMatch(each -> !each.holes().isEmpty());
     }
 
@@ -104,7 +104,7 @@ public final class CodeSummaries {
     }
 
     private CodeSummary of(
-            Member member, Span at, List<StatementDigest> statements, List<Step> callers, boolean opaque) {
+            Member member, Span at, List<StatementDigest> statements, List<PathStep> callers, boolean opaque) {
         List<StatementDigest> sql = statements.stream()
                 .filter(each -> !each.text().isEmpty())
                 .sorted(Comparator.comparing(StatementDigest::hash))
@@ -129,7 +129,7 @@ public final class CodeSummaries {
     }
 
     /** Hashes the expression that supplies the part of a statement at a position. */
-    private Optional<String> computed(SourceFile file, int position, List<Step> callers) {
+    private Optional<String> computed(SourceFile file, int position, List<PathStep> callers) {
         return member(file, position)
                 .flatMap(member -> expressions(member).getOrDefault(position, List.of()).stream()
                         .filter(each -> !(each instanceof Expression.Concatenation))

@@ -34,13 +34,13 @@ public final class CodeTokens {
     private record Node(Member member, Object tree) {}
 
     private final CallGraph graph;
-    private final List<Step> callers;
+    private final List<PathStep> callers;
     private final boolean isSql;
     private final StringBuilder tokens = new StringBuilder();
     private final Deque<Node> pending = new ArrayDeque<>();
     private final Set<Object> expanded = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private CodeTokens(CallGraph graph, List<Step> callers, boolean isSql) {
+    private CodeTokens(CallGraph graph, List<PathStep> callers, boolean isSql) {
         this.callers = callers;
         this.graph = graph;
         this.isSql = isSql;
@@ -56,7 +56,7 @@ public final class CodeTokens {
      *
      * @param callers the calls that lead to the member, whose arguments stand for its parameters
      */
-    static String ofSql(CallGraph graph, Member member, Expression part, List<Step> callers) {
+    static String ofSql(CallGraph graph, Member member, Expression part, List<PathStep> callers) {
         return new CodeTokens(graph, callers, true).hash(member, List.of(part));
     }
 
@@ -142,9 +142,9 @@ public final class CodeTokens {
             return;
         }
         int position = member.positionOf(variable);
-        Optional<Step> caller = callers.stream()
-                .filter(step ->
-                        step.next() instanceof Step.Call call && call.callee().equals(member))
+        Optional<PathStep> caller = callers.stream()
+                .filter(step -> step.next() instanceof PathStep.Call call
+                        && call.callee().equals(member))
                 .findFirst();
         if (position >= 0 && caller.isPresent() && caller.get().at() instanceof Expression.Call call) {
             push(caller.get().member(), graph.body(caller.get().member()).operands(call, position, false));

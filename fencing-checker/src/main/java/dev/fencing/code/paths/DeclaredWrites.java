@@ -60,8 +60,8 @@ public record DeclaredWrites(
     private record StatementRunners(Set<Member> members) {}
 
     /** Returns all writes of a member, given those that its evaluation has found. */
-    public List<Write> in(Member member, List<Write> evaluated) {
-        List<Write> all = new ArrayList<>(evaluated);
+    public List<PathWrite> in(Member member, List<PathWrite> evaluated) {
+        List<PathWrite> all = new ArrayList<>(evaluated);
         all.addAll(ofMapperFiles(member));
         if (member.isCompiled()) {
             all.addAll(ofBytecode(member));
@@ -78,7 +78,7 @@ public record DeclaredWrites(
      * Returns the writes that {@code @FencedWrite} declares for a method whose body shows none, because it wraps an
      * unknown API. {@code written} gives the tables that a member is seen to write itself.
      */
-    public List<Write> ofWrapper(Member member, Function<Member, Stream<String>> written) {
+    public List<PathWrite> ofWrapper(Member member, Function<Member, Stream<String>> written) {
         CallGraph graph = orm.graph();
         Optional<List<TableName>> declared = member.method().body().isEmpty()
                         || (member.method().annotations().isEmpty()
@@ -131,14 +131,14 @@ public record DeclaredWrites(
         return tables.stream().anyMatch(text::contains) && SqlShapes.mayContainWrite(text);
     }
 
-    private List<Write> ofMapperFiles(Member member) {
+    private List<PathWrite> ofMapperFiles(Member member) {
         if (statements.isEmpty()) {
             return List.of();
         }
-        List<Write> found = new ArrayList<>();
+        List<PathWrite> found = new ArrayList<>();
         String own = member.className() + "." + member.method().name();
         for (FencedTable table : fenced(statements.getOrDefault(own, List.of()))) {
-            Write write = write(whole(member), table, false);
+            PathWrite write = write(whole(member), table, false);
             WriteSite site = new WriteSite(
                     table.name().toString(),
                     "MAPPER",
@@ -146,7 +146,7 @@ public record DeclaredWrites(
                     member.method().span().start(),
                     WriteSite.Status.FENCED,
                     "");
-            found.add(new Write(write.at(), write.reach(), write.rule(), write.subject(), Optional.of(site))
+            found.add(new PathWrite(write.at(), write.reach(), write.rule(), write.subject(), Optional.of(site))
                     .running(digests(own)));
         }
         if (!member.isCompiled() && !mayRunStatement(member)) {
@@ -205,16 +205,16 @@ public record DeclaredWrites(
                 .contains(member);
     }
 
-    private List<Write> ofBytecode(Member member) {
+    private List<PathWrite> ofBytecode(Member member) {
         TypedBody body = orm.graph().body(member);
-        List<Write> found = new ArrayList<>();
+        List<PathWrite> found = new ArrayList<>();
         // Bytecode does not show that the field of an entity's builder holds a new object.
         boolean inEntity = !orm.entities().of(Names.parent(member.className())).isEmpty();
         // Bytecode often loses a type that the source had, so a write of an unknown class counts as a plain one.
         WrittenObjects objects = new WrittenObjects(orm.graph());
         for (EntityChanges.Site site : inEntity ? List.<EntityChanges.Site>of() : orm.changesIn(member)) {
             orm.changed(member, site)
-                    .forEach((table, writers) -> found.add(new Write(
+                    .forEach((table, writers) -> found.add(new PathWrite(
                                     site.at(),
                                     new Reach(table, true, true)
                                             .of(objects.changed(member, site, writers)
@@ -223,7 +223,7 @@ public record DeclaredWrites(
         }
         for (Expression.Call call : body.syntax().calls()) {
             orm.saved(body, call)
-                    .forEach((table, writers) -> found.add(new Write(
+                    .forEach((table, writers) -> found.add(new PathWrite(
                             call,
                             new Reach(table, true, true)
                                     .of(Optional.of(objects.saved(member, call, writers))
@@ -334,8 +334,8 @@ public record DeclaredWrites(
         return orm.entities().fenced(tables);
     }
 
-    private static Write write(Expression at, FencedTable table, boolean managed) {
-        return new Write(at, new Reach(table, true, managed));
+    private static PathWrite write(Expression at, FencedTable table, boolean managed) {
+        return new PathWrite(at, new Reach(table, true, managed));
     }
 
     /** Returns a stand-in for a write that has no place of its own in a member. */

@@ -18,29 +18,30 @@ import org.jspecify.annotations.Nullable;
 final class Descent {
 
     /** A step, and the next one on the way to where the search started. */
-    private record Trail(Step step, @Nullable Trail next) {
-        List<Step> steps() {
+    private record Trail(PathStep step, @Nullable Trail next) {
+        List<PathStep> steps() {
             return Stream.iterate(this, Objects::nonNull, Trail::next)
                     .map(Trail::step)
                     .toList();
         }
     }
 
-    private final Map<Step.Key, Route> beginnings = new HashMap<>();
-    private final Map<Step.Call, List<Step>> callers = new HashMap<>();
-    private final List<Step> stops = new ArrayList<>();
+    private final Map<PathStep.Key, ReportedPath> beginnings = new HashMap<>();
+    private final Map<PathStep.Call, List<PathStep>> callers = new HashMap<>();
+    private final List<PathStep> stops = new ArrayList<>();
 
     /** {@code passes} is whether the callee of a step is a better place for the finding. */
-    Descent(Paths paths, List<Route> routes, BiPredicate<Step, Step.Call> passes) {
+    Descent(Paths paths, List<ReportedPath> routes, BiPredicate<PathStep, PathStep.Call> passes) {
         routes.forEach(route -> beginnings.put(route.first().key(), route));
-        Set<Step.Key> seen = new HashSet<>();
-        Deque<Step> pending = routes.stream().map(Route::first).collect(Collectors.toCollection(ArrayDeque::new));
+        Set<PathStep.Key> seen = new HashSet<>();
+        Deque<PathStep> pending =
+                routes.stream().map(ReportedPath::first).collect(Collectors.toCollection(ArrayDeque::new));
         while (!pending.isEmpty()) {
-            Step step = pending.pop();
+            PathStep step = pending.pop();
             if (!seen.add(step.key())) {
                 continue;
             }
-            if (step.next() instanceof Step.Call call
+            if (step.next() instanceof PathStep.Call call
                     && passes.test(step, call)
                     && paths.continuing(call).findAny().isPresent()) {
                 if (!callers.containsKey(call)) {
@@ -54,21 +55,21 @@ final class Descent {
     }
 
     /** Returns, for each step at which the search stops, a shortest route from each beginning that reaches it. */
-    List<List<Route>> routes() {
+    List<List<ReportedPath>> routes() {
         return stops.stream().map(this::routesTo).toList();
     }
 
-    private List<Route> routesTo(Step stop) {
-        List<Route> found = new ArrayList<>();
-        Set<Step.Call> seen = new HashSet<>();
+    private List<ReportedPath> routesTo(PathStep stop) {
+        List<ReportedPath> found = new ArrayList<>();
+        Set<PathStep.Call> seen = new HashSet<>();
         for (Deque<Trail> pending = new ArrayDeque<>(List.of(new Trail(stop, null))); !pending.isEmpty(); ) {
             Trail trail = pending.pop();
-            Step step = trail.step();
-            Route beginning = beginnings.get(step.key());
+            PathStep step = trail.step();
+            ReportedPath beginning = beginnings.get(step.key());
             if (beginning != null) {
-                found.add(new Route(beginning.start(), beginning.verdict(), false, trail.steps()));
+                found.add(new ReportedPath(beginning.start(), beginning.verdict(), false, trail.steps()));
             }
-            Step.Call call = new Step.Call(step.member(), step.reach());
+            PathStep.Call call = new PathStep.Call(step.member(), step.reach());
             if (step.start().isEmpty() && seen.add(call)) {
                 callers.getOrDefault(call, List.of()).forEach(caller -> pending.add(new Trail(caller, trail)));
             }

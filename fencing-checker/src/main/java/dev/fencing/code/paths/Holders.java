@@ -30,14 +30,14 @@ final class Holders {
 
     private final CallGraph graph;
     private final ProgramIndex module;
-    private final Beans beans;
+    private final BeanMethods beans;
     private final Map<String, List<Mention>> reads = new HashMap<>();
     private final Map<String, List<Mention>> ofEnums = new HashMap<>();
 
     private Holders(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
-        this.beans = new Beans(graph);
+        this.beans = new BeanMethods(graph);
     }
 
     static Holders of(CallGraph graph) {

@@ -17,7 +17,7 @@ public record JobConnections(CallGraph graph, Contexts contexts) {
         }
         return contexts.isFenced(member, statement)
                 && contexts.at(member, statement).stream().allMatch(each -> each.start() == Start.JOB)
-                && Pools.of(graph).isOfJob(member, statement);
+                && PoolTracer.of(graph).isOfJob(member, statement);
     }
 
     /** The statement of a mapper or repository runs on the pool of the object on which its method is called. */

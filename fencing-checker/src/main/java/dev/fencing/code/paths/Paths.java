@@ -76,20 +76,20 @@ public final class Paths {
     private final CallRules rules;
     private final Supplier<Stream<Member>> writing;
     private @Nullable Set<Member> above;
-    private final Writers writers;
+    private final NonJobCoverage writers;
     private final TypeArguments types;
     private final CompiledCallees compiled;
-    private final Function<Member, List<Write>> writes;
+    private final Function<Member, List<PathWrite>> writes;
     private final Allowances allows;
     private final ClaimChecks checks;
     private final Map<Member, Boolean> belowCheck = new HashMap<>();
-    private final Map<Step.Key, List<ReachedWrite>> below = new HashMap<>();
+    private final Map<PathStep.Key, List<ReachedWrite>> below = new HashMap<>();
     private final Fixpoint<Member, Reach> reached = new Fixpoint<>(this::leftToCallers);
     /** A cycle of calls is solved in many rounds, each of which adds only a few writes. */
-    private final IdentityHashMap<Link, Map<Reach, List<Step>>> ofLinks = new IdentityHashMap<>();
+    private final IdentityHashMap<Link, Map<Reach, List<PathStep>>> ofLinks = new IdentityHashMap<>();
 
-    private final IdentityHashMap<Object, Map<Reach, List<Step>>> byReach = new IdentityHashMap<>();
-    private final IdentityHashMap<Object, List<Step>> steps = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Map<Reach, List<PathStep>>> byReach = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, List<PathStep>> steps = new IdentityHashMap<>();
 
     /**
      * Creates the analysis.
@@ -100,7 +100,7 @@ public final class Paths {
     public Paths(
             OrmAnalysis orm,
             CallRules rules,
-            Function<Member, List<Write>> writes,
+            Function<Member, List<PathWrite>> writes,
             Supplier<Stream<Member>> writing,
             Allowances allows,
             ClaimChecks checks) {
@@ -109,7 +109,7 @@ public final class Paths {
         this.contexts = orm.scopes();
         this.rules = rules;
         this.types = new TypeArguments(orm);
-        this.writers = new Writers(graph, types);
+        this.writers = new NonJobCoverage(graph, types);
         this.compiled = new CompiledCallees(orm, this::mayReach);
         this.writes = writes;
         this.writing = writing;
@@ -117,7 +117,7 @@ public final class Paths {
     }
 
     /** Returns the places in a member from which a write is reached. */
-    public List<Step> steps(Member member) {
+    public List<PathStep> steps(Member member) {
         return mayReach(member) ? steps.computeIfAbsent(member.method(), key -> find(member)) : List.of();
     }
 
@@ -136,20 +136,20 @@ public final class Paths {
     }
 
     /** Whether the member in which a route begins answers for it, with an allowance or by suppressing its finding. */
-    boolean isAllowed(Route route) {
-        Step step = route.first();
+    boolean isAllowed(ReportedPath route) {
+        PathStep step = route.first();
         return Stream.of(Rule.UnfencedWrite, route.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule())
                 .anyMatch(rule -> allows.test(step.member(), step.reach().table(), rule));
     }
 
     /** Returns the steps in the callee of a call with which its paths continue. */
-    public Stream<Step> continuing(Step.Call call) {
+    public Stream<PathStep> continuing(PathStep.Call call) {
         return byReach
                 .computeIfAbsent(
                         call.callee().method(),
                         key -> steps(call.callee()).stream()
                                 .filter(each -> each.start().isEmpty())
-                                .collect(Collectors.groupingBy(Step::reach)))
+                                .collect(Collectors.groupingBy(PathStep::reach)))
                 .getOrDefault(call.reach(), List.of())
                 .stream();
     }
@@ -163,7 +163,7 @@ public final class Paths {
     }
 
     /** Returns how the path of a step begins, unless that is up to the callers of its member. */
-    public Optional<Start> start(Step step) {
+    public Optional<Start> start(PathStep step) {
         Member member = step.member();
         EntryPoints entries = EntryPoints.of(graph);
         return step.start().or(() -> entry(member, step.reach())).or(() -> {
@@ -177,14 +177,14 @@ public final class Paths {
     }
 
     /** Returns the writes below a step, nearest first. */
-    public List<ReachedWrite> writes(Step step) {
+    public List<ReachedWrite> writes(PathStep step) {
         return below.computeIfAbsent(step.key(), key -> ReachedWrite.below(step, this));
     }
 
     private Set<Reach> leftToCallers(Member member) {
         return find(member).stream()
                 .filter(step -> step.start().isEmpty())
-                .map(Step::reach)
+                .map(PathStep::reach)
                 .filter(reach -> !endsAtEntry(member, reach))
                 .collect(Collectors.toSet());
     }
@@ -204,22 +204,22 @@ public final class Paths {
                 .map(start -> start == Start.UNKNOWN && writers.coverEveryHeir(member, reach) ? Start.NON_JOB : start);
     }
 
-    private List<Step> find(Member member) {
-        List<Step> found = new ArrayList<>();
-        List<Write> own = writes.apply(member).stream()
-                .flatMap(write -> Pools.of(graph).byReceiver(member, write).stream())
+    private List<PathStep> find(Member member) {
+        List<PathStep> found = new ArrayList<>();
+        List<PathWrite> own = writes.apply(member).stream()
+                .flatMap(write -> PoolTracer.of(graph).byReceiver(member, write).stream())
                 .toList();
-        for (Write write : own) {
+        for (PathWrite write : own) {
             Reach reach = writers.ofReceiver(member, write.at(), Optional.empty(), write.reach());
             for (Placement place : sorted(Placements.of(graph).of(member, write.at()))) {
-                found.add(step(member, write.at(), place, reach, new Step.Own(write)));
+                found.add(step(member, write.at(), place, reach, new PathStep.Own(write)));
             }
         }
         for (Link link : Links.of(graph).from(member)) {
             if (!mayReach(link.callee()) || !compiled.follows(link)) {
                 continue;
             }
-            Map<Reach, List<Step>> known = ofLinks.computeIfAbsent(link, key -> new HashMap<>());
+            Map<Reach, List<PathStep>> known = ofLinks.computeIfAbsent(link, key -> new HashMap<>());
             reached.get(link.callee()).stream()
                     .filter(below -> below.open()
                             .filter(open -> types.isOfOtherEntity(link, open))
@@ -230,7 +230,7 @@ public final class Paths {
         return found;
     }
 
-    private List<Step> along(Link link, Reach below) {
+    private List<PathStep> along(Link link, Reach below) {
         return types.narrow(link, below)
                 .map(each -> onReceiver(link, each))
                 .map(reach -> sorted(link.places()).stream()
@@ -239,9 +239,9 @@ public final class Paths {
                 .orElse(List.of());
     }
 
-    private Step step(Link link, Placement place, Reach reach, Reach below) {
+    private PathStep step(Link link, Placement place, Reach reach, Reach below) {
         Mention call = new Mention(link.caller(), link.call());
-        Step.Call next = new Step.Call(link.callee(), below);
+        PathStep.Call next = new PathStep.Call(link.callee(), below);
         if (!below.isUnchecked()
                 || reach.open()
                         .filter(open -> !contexts.isChecked(link.caller()) || rules.leavesToCallers(call, open))
@@ -250,19 +250,19 @@ public final class Paths {
         }
         Reach checked = reach.of(reach.open().map(open -> open.unchecked(false)));
         return rules.rejects(call, below)
-                ? new Step(
+                ? new PathStep(
                         link.caller(),
                         link.call(),
                         checked.with(Cover.NONE),
                         Optional.of(Start.UNKNOWN),
-                        new Step.Refused(below))
+                        new PathStep.Refused(below))
                 : step(link.caller(), link.call(), place, checked, next);
     }
 
     /** A mapper or repository runs on the pool of the object on which it is called. */
     private Reach onReceiver(Link link, Reach reach) {
         boolean otherPool =
-                link.callee().method().body().isEmpty() && !Pools.of(graph).isOfJob(link.caller(), link.call());
+                link.callee().method().body().isEmpty() && !PoolTracer.of(graph).isOfJob(link.caller(), link.call());
         Reach seen = Trees.isItself(graph.body(link.caller()).receiver(link.call()))
                         && graph.body(link.caller()).targets(link.call()).contains(link.callee())
                 ? reach
@@ -271,11 +271,11 @@ public final class Paths {
                 link.caller(), link.call(), Optional.of(link.callee()), otherPool ? seen.offJobConnection() : seen);
     }
 
-    private Step step(Member member, Expression at, Placement place, Reach unchecked, Step.Next next) {
+    private PathStep step(Member member, Expression at, Placement place, Reach unchecked, PathStep.Next next) {
         Reach below = unchecked.with(checks.at(member, at, unchecked));
         Optional<Start> fixed = EntryPoints.of(graph).at(member, at, place);
         if (fixed.isPresent()) {
-            return new Step(member, at, below, fixed, next);
+            return new PathStep(member, at, below, fixed, next);
         }
         Optional<JobCode.Kind> inferred = JobCode.of(graph.module()).at(graph.body(member), at);
         // A private helper that only jobs call is a part of them, whatever its class is.
@@ -290,13 +290,13 @@ public final class Paths {
             reach = reach.beyondWriters();
         }
         if (inferred.isPresent() && !contexts.isFenced(member, at)) {
-            return new Step(member, at, reach, inferred.map(Start::of), next);
+            return new PathStep(member, at, reach, inferred.map(Start::of), next);
         }
-        return inJobCode(new Step(member, at, reach, Optional.empty(), next));
+        return inJobCode(new PathStep(member, at, reach, Optional.empty(), next));
     }
 
     /** No non-job writer, whether it calls job code or is called by it, stands in for the fence. */
-    private Step inJobCode(Step step) {
+    private PathStep inJobCode(PathStep step) {
         Member member = step.member();
         JobCode code = JobCode.of(graph.module());
         Optional<JobCode.Kind> kind = code.of(member);
@@ -319,7 +319,7 @@ public final class Paths {
     }
 
     /** Ends the path here if no caller can help, or if the member answers for the write with an allowance. */
-    private Step ended(Step step, Reach reach, Optional<Start> start) {
+    private PathStep ended(PathStep step, Reach reach, Optional<Start> start) {
         Member member = step.member();
         Optional<Start> end = start;
         if (end.isEmpty() && reach.isLost() && contexts.isChecked(member) && !mayBeChecked(member, reach)) {
@@ -343,14 +343,14 @@ public final class Paths {
         } else if (end.isEmpty()) {
             end = ofUnknownType(step, reach);
         }
-        return new Step(member, step.at(), reach, end, step.next());
+        return new PathStep(member, step.at(), reach, end, step.next());
     }
 
     /**
      * If no caller can tell the class of the written object, or which of many implementations it runs, the write is
      * reported once, here, rather than at each request that may reach it. Jobs are still told where they start.
      */
-    private Optional<Start> ofUnknownType(Step step, Reach reach) {
+    private Optional<Start> ofUnknownType(PathStep step, Reach reach) {
         Member member = step.member();
         boolean unknown = reach.open().filter(OpenType::isUnknown).isPresent();
         if (reach.cover() != Cover.NONE
@@ -368,8 +368,8 @@ public final class Paths {
     }
 
     /** Whether only holders of a claim run a statement. It is the statement that must change then, not its callers. */
-    private boolean canFenceItself(Step step) {
-        if (!(step.next() instanceof Step.Own own)
+    private boolean canFenceItself(PathStep step) {
+        if (!(step.next() instanceof PathStep.Own own)
                 || own.write().ofStatement().isEmpty()
                 || own.write().reach().managed()
                 || !contexts.isChecked(step.member())) {
@@ -397,7 +397,7 @@ public final class Paths {
     }
 
     /** Whether a claim check fences a write on every path that is a job's, and there is such a path. */
-    public boolean isChecked(Step write) {
+    public boolean isChecked(PathStep write) {
         return mayBeChecked(write.member(), write.reach())
                 && Links.of(graph).above(Stream.of(write.member())).stream()
                                 .flatMap(member -> steps(member).stream())

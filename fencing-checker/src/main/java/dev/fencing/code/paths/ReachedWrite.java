@@ -20,40 +20,40 @@ import org.jspecify.annotations.Nullable;
  * @param path a shortest path to it, whose last step is the write itself
  * @param others the further writes of the generic code that the same call reaches
  */
-public record ReachedWrite(Step step, List<Step> path, List<Step> others) {
+public record ReachedWrite(PathStep step, List<PathStep> path, List<PathStep> others) {
 
     /** A step, the one that calls its member, and the call above it that told the entity of generic code. */
-    private record Trail(Step step, @Nullable Trail caller, Optional<Step> telling) {
+    private record Trail(PathStep step, @Nullable Trail caller, Optional<PathStep> telling) {
         /** A statement with a text of its own, such as the query of a base repository, is known by that text. */
-        Step identifying() {
-            return step.own().flatMap(Write::sql).isPresent() ? step : telling.orElse(step);
+        PathStep identifying() {
+            return step.own().flatMap(PathWrite::sql).isPresent() ? step : telling.orElse(step);
         }
 
-        List<Step> steps() {
-            Deque<Step> steps = new ArrayDeque<>();
+        List<PathStep> steps() {
+            Deque<PathStep> steps = new ArrayDeque<>();
             Stream.iterate(this, Objects::nonNull, Trail::caller).forEach(each -> steps.push(each.step()));
             return List.copyOf(steps);
         }
     }
 
     /** Returns the writes below a step, nearest first. */
-    static List<ReachedWrite> below(Step first, Paths paths) {
-        Map<Step.Key, List<Trail>> found = new LinkedHashMap<>();
+    static List<ReachedWrite> below(PathStep first, Paths paths) {
+        Map<PathStep.Key, List<Trail>> found = new LinkedHashMap<>();
         Set<List<Object>> seen = new HashSet<>();
         for (Deque<Trail> pending = new ArrayDeque<>(List.of(new Trail(first, null, Optional.empty())));
                 !pending.isEmpty(); ) {
             Trail trail = pending.pop();
-            Step step = trail.step();
-            if (!(step.next() instanceof Step.Call call)
+            PathStep step = trail.step();
+            if (!(step.next() instanceof PathStep.Call call)
                     || paths.continuing(call).findAny().isEmpty()) {
                 found.computeIfAbsent(trail.identifying().key(), key -> new ArrayList<>())
                         .add(trail);
                 continue;
             }
-            Optional<Step> telling = call.reach().open().isEmpty()
+            Optional<PathStep> telling = call.reach().open().isEmpty()
                     ? Optional.empty()
                     : step.reach().open().isEmpty() ? Optional.of(step) : trail.telling();
-            if (seen.add(List.of(call, telling.map(Step::key)))) {
+            if (seen.add(List.of(call, telling.map(PathStep::key)))) {
                 paths.continuing(call).forEach(next -> pending.add(new Trail(next, trail, telling)));
             }
         }

@@ -45,15 +45,15 @@ public final class Remedies {
     private final Contexts contexts;
     private final EntryPoints entries;
     private final Roles roles;
-    private final Set<Step.Key> moved = new HashSet<>();
-    private final Map<Member, List<Route>> routes = new HashMap<>();
+    private final Set<PathStep.Key> moved = new HashSet<>();
+    private final Map<Member, List<ReportedPath>> routes = new HashMap<>();
 
     public Remedies(OrmAnalysis orm, Paths paths) {
         this.paths = paths;
         this.contexts = orm.scopes();
         this.entries = EntryPoints.of(orm.graph());
         this.roles = new Roles(orm.graph().module());
-        List<Route> all = paths.reachingWrites().stream()
+        List<ReportedPath> all = paths.reachingWrites().stream()
                 .filter(contexts::isChecked)
                 // A message names only one path, which must not depend on the order of the files.
                 .sorted(Comparator.comparing(Member::className)
@@ -68,12 +68,12 @@ public final class Remedies {
     }
 
     /** Returns the routes that have been moved to a member. */
-    public List<Route> in(Member member) {
+    public List<ReportedPath> in(Member member) {
         return routes.getOrDefault(member, List.of());
     }
 
     /** Whether the paths that begin at a step are reported further down. */
-    public boolean areMoved(Step step) {
+    public boolean areMoved(PathStep step) {
         return moved.contains(step.key());
     }
 
@@ -81,7 +81,7 @@ public final class Remedies {
      * A transaction that fails to check its claim is at fault, and not the worker that calls it. But if another caller
      * gets the same code right, this call is wrong.
      */
-    private void toTransactions(List<Route> all) {
+    private void toTransactions(List<ReportedPath> all) {
         Paths.ClaimChecks checks = paths.checks();
         if (!checks.isNeeded()) {
             return;
@@ -90,11 +90,11 @@ public final class Remedies {
                 .filter(member -> contexts.isChecked(member) && checks.mayCheck(member))
                 .flatMap(this::stepsIn)
                 .filter(step -> step.reach().check() == Reach.Check.PROVED
-                        && step.next() instanceof Step.Call call
+                        && step.next() instanceof PathStep.Call call
                         && call.reach().check() != Reach.Check.PROVED)
                 .flatMap(step -> paths.writes(step).stream())
                 .flatMap(write -> write.path().stream().skip(1))
-                .map(Step::member)
+                .map(PathStep::member)
                 .collect(Collectors.toSet());
         move(
                 all,
@@ -107,7 +107,7 @@ public final class Remedies {
                 found -> found);
     }
 
-    private Stream<Step> stepsIn(Member member) {
+    private Stream<PathStep> stepsIn(Member member) {
         try {
             return paths.steps(member).stream();
         } catch (RuntimeException | StackOverflowError e) {
@@ -117,7 +117,7 @@ public final class Remedies {
     }
 
     /** What is unknown about the objects of many callers is a property of the helper that they share. */
-    private void toGenericHelpers(List<Route> all) {
+    private void toGenericHelpers(List<ReportedPath> all) {
         move(
                 all,
                 route -> route.first().reach().open().isPresent() && route.verdict() == Verdict.REJECTED,
@@ -126,8 +126,8 @@ public final class Remedies {
     }
 
     /** One {@code @NonJobWriter} on the service that writes settles the paths of all code that is not a job. */
-    private void toServices(List<Route> all) {
-        BiPredicate<Step, Step.Call> above = (step, call) -> isAboveWrite(call)
+    private void toServices(List<ReportedPath> all) {
+        BiPredicate<PathStep, PathStep.Call> above = (step, call) -> isAboveWrite(call)
                 && !call.reach().isCovered()
                 && roles.fencedWrite(call.callee()).isEmpty()
                 && (call.reach().cover() == Cover.NONE || !roles.isJob(call.callee()));
@@ -138,7 +138,7 @@ public final class Remedies {
     /**
      * A job's lease does not help a non-job writer on another thread, so the call that leaves the thread is the cause.
      */
-    private void toOtherThreads(List<Route> all) {
+    private void toOtherThreads(List<ReportedPath> all) {
         move(
                 all,
                 route -> route.first().reach().isCovered()
@@ -148,7 +148,7 @@ public final class Remedies {
                         && call.reach().isCovered()
                         && !call.reach().onJobConnection(),
                 found -> {
-                    List<Route> fenced = found.stream()
+                    List<ReportedPath> fenced = found.stream()
                             .filter(route -> route.start() == Start.JOB)
                             .toList();
                     return Stream.concat(
@@ -158,7 +158,7 @@ public final class Remedies {
                 });
     }
 
-    private void toSharedWrites(List<Route> all) {
+    private void toSharedWrites(List<ReportedPath> all) {
         move(
                 all,
                 this::isOneOfMany,
@@ -174,17 +174,17 @@ public final class Remedies {
      *     step at which it stops takes it, so that no write is lost.
      */
     private void move(
-            List<Route> all,
-            Predicate<Route> wanted,
-            BiPredicate<Step, Step.Call> passes,
-            UnaryOperator<List<Route>> taken) {
-        List<Route> candidates = all.stream()
+            List<ReportedPath> all,
+            Predicate<ReportedPath> wanted,
+            BiPredicate<PathStep, PathStep.Call> passes,
+            UnaryOperator<List<ReportedPath>> taken) {
+        List<ReportedPath> candidates = all.stream()
                 .filter(route -> !areMoved(route.first()))
                 .filter(wanted)
                 .toList();
-        List<List<Route>> stops = new Descent(paths, candidates, passes).routes();
-        Map<Step.Key, Integer> refusals = new HashMap<>();
-        for (List<Route> found : stops) {
+        List<List<ReportedPath>> stops = new Descent(paths, candidates, passes).routes();
+        Map<PathStep.Key, Integer> refusals = new HashMap<>();
+        for (List<ReportedPath> found : stops) {
             found.forEach(route -> refusals.merge(route.first().key(), 1, Integer::sum));
             taken.apply(found).forEach(route -> refusals.merge(route.first().key(), -1, Integer::sum));
         }
@@ -200,23 +200,24 @@ public final class Remedies {
     }
 
     /** Known jobs are counted apart, so that other code does not hide a few of them. */
-    private static List<Route> ifMany(List<Route> found) {
-        return found.stream().collect(Collectors.partitioningBy(Route::lacksLease)).values().stream()
+    private static List<ReportedPath> ifMany(List<ReportedPath> found) {
+        return found.stream().collect(Collectors.partitioningBy(ReportedPath::lacksLease)).values().stream()
                 .filter(group ->
                         count(group, route -> route.first().member().in().file().path()) > MANY_FILES)
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private static long count(List<Route> found, Function<Route, ?> by) {
+    private static long count(List<ReportedPath> found, Function<ReportedPath, ?> by) {
         return found.stream().map(by).distinct().count();
     }
 
-    private Stream<Route> beginningIn(Member member) {
+    private Stream<ReportedPath> beginningIn(Member member) {
         try {
             return paths.steps(member).stream()
                     .flatMap(step -> paths.start(step).stream()
-                            .map(start -> new Route(step, start, step.reach().from(start), false)))
+                            .map(start ->
+                                    new ReportedPath(step, start, step.reach().from(start), false)))
                     .filter(route -> route.verdict() != Verdict.ACCEPTED && !paths.isAllowed(route))
                     .toList()
                     .stream();
@@ -227,14 +228,14 @@ public final class Remedies {
     }
 
     /** Whether a route has a remedy of its own, and is moved only in the company of many others. */
-    private boolean isOneOfMany(Route route) {
+    private boolean isOneOfMany(ReportedPath route) {
         return !route.first().reach().table().hasEpochColumn()
                 && (route.lacksLease() || (route.start() == Start.UNKNOWN && route.verdict() == Verdict.UNKNOWN));
     }
 
     /** A path stays where it begins if something is wrong there: a job, or a writer, has left its thread. */
-    private boolean needsWriter(Route route) {
-        Step step = route.first();
+    private boolean needsWriter(ReportedPath route) {
+        PathStep step = route.first();
         if (route.start() != Start.ESCAPED) {
             return NO_JOB.contains(route.start()) && !step.reach().isCovered();
         }
@@ -246,16 +247,16 @@ public final class Remedies {
     }
 
     /** Whether a callee may write the table whoever calls it, which a mapper or generic code does not. */
-    private boolean isAboveWrite(Step.Call call) {
+    private boolean isAboveWrite(PathStep.Call call) {
         return hasSource(call) && call.reach().open().map(OpenType::isUnknown).orElse(true);
     }
 
-    private boolean hasSource(Step.Call call) {
+    private boolean hasSource(PathStep.Call call) {
         return call.callee().hasBody() && contexts.isChecked(call.callee()) && !entries.isDeclaration(call.callee());
     }
 
     /** If a method is already used correctly, it is this call of it that is wrong. */
-    private boolean hasProperCallers(Step.Call call) {
+    private boolean hasProperCallers(PathStep.Call call) {
         return call.reach().cover() == Cover.NONE
                 && contexts.of(call.callee()).stream()
                         .anyMatch(each -> each.isFenced()

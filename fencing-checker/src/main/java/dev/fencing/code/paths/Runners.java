@@ -138,8 +138,8 @@ final class Runners {
         return known.member().equals(other.member())
                 && syntax.function(known.at()).orElse(null)
                         == syntax.function(other.at()).orElse(null)
-                && Pools.of(graph).isOfJob(other.member(), other.at())
-                        == Pools.of(graph).isOfJob(known.member(), known.at());
+                && PoolTracer.of(graph).isOfJob(other.member(), other.at())
+                        == PoolTracer.of(graph).isOfJob(known.member(), known.at());
     }
 
     boolean isStored() {
@@ -148,7 +148,7 @@ final class Runners {
 
     /** Whether every pool that the statement's object is given is that of a job. */
     boolean usesJobPool() {
-        return settings.stream().noneMatch(Pools.of(graph)::passesOtherPool);
+        return settings.stream().noneMatch(PoolTracer.of(graph)::passesOtherPool);
     }
 
     private static List<Object> key(Mention at) {
@@ -389,7 +389,7 @@ final class Runners {
         complete &= value.stored();
         if (value.stored()) {
             // The callers of a helper that changes the thread cannot fence the statement.
-            for (; frame != null && !Pools.of(graph).leavesThread(at.member(), at.at()); frame = frame.caller()) {
+            for (; frame != null && !PoolTracer.of(graph).leavesThread(at.member(), at.at()); frame = frame.caller()) {
                 at = frame.call();
             }
             calls.add(at);

@@ -38,7 +38,7 @@ public final class StoredStatements {
 
     /** A write by its position, because javac may convert a file twice. */
     private record Key(Member member, Span at, FencedTable table) {
-        Key(Member member, Write write) {
+        Key(Member member, PathWrite write) {
             this(member, write.at().span(), write.reach().table());
         }
     }
@@ -47,12 +47,12 @@ public final class StoredStatements {
     private final Paths.Allowances allows;
     private final Set<Key> moved = new HashSet<>();
     private final Set<Key> withoutRunner = new HashSet<>();
-    private final Map<Member, Map<Key, Write>> carried = new HashMap<>();
+    private final Map<Member, Map<Key, PathWrite>> carried = new HashMap<>();
     private final Set<Finding> followed = new HashSet<>();
 
     /** {@code writes} holds the writes of the sources as they were found. */
     public StoredStatements(
-            OrmAnalysis orm, Map<Member, List<Write>> writes, List<NamedWrite> named, Paths.Allowances allows) {
+            OrmAnalysis orm, Map<Member, List<PathWrite>> writes, List<NamedWrite> named, Paths.Allowances allows) {
         this.graph = orm.graph();
         this.allows = allows;
         writes.forEach((member, own) -> own.stream()
@@ -78,8 +78,8 @@ public final class StoredStatements {
     }
 
     /** Returns the writes that a member executes, given those that were found in it. */
-    public List<Write> in(Member member, List<Write> found) {
-        Stream<Write> own = found.stream()
+    public List<PathWrite> in(Member member, List<PathWrite> found) {
+        Stream<PathWrite> own = found.stream()
                 .filter(each -> !moved.contains(new Key(member, each)))
                 // The statement explains the call that runs it.
                 .filter(each -> each.rule() != Rule.UnverifiableWrite
@@ -105,7 +105,7 @@ public final class StoredStatements {
         return followed;
     }
 
-    private void ofCode(Member member, Write write) {
+    private void ofCode(Member member, PathWrite write) {
         Runners runners = new Runners(graph, new Mention(member, write.at()), false);
         // The bean of a step's writer already counts as a part of the step.
         List<Mention> calls = runners.calls().stream()
@@ -147,7 +147,7 @@ public final class StoredStatements {
     }
 
     /** The statement of a mapper's method can also be run by its id. */
-    private void ofMapperMethod(Member method, Write write, Map<Member, List<Write>> writes) {
+    private void ofMapperMethod(Member method, PathWrite write, Map<Member, List<PathWrite>> writes) {
         if (write.reach().managed()) {
             return;
         }
@@ -191,7 +191,7 @@ public final class StoredStatements {
 
     private void carry(Mention call, Reach reach, Optional<Indirection> how, List<StatementDigest> statements) {
         Member member = call.member();
-        Pools pools = Pools.of(graph);
+        PoolTracer pools = PoolTracer.of(graph);
         boolean staysInJob = pools.isOfJob(member, call.at()) && !pools.passesOtherPool(call);
         WriteSite site = new WriteSite(
                 reach.table().name().toString(),
@@ -201,7 +201,7 @@ public final class StoredStatements {
                 WriteSite.Status.FENCED,
                 "",
                 how);
-        Write write = new Write(
+        PathWrite write = new PathWrite(
                         call.at(),
                         staysInJob ? reach : reach.offJobConnection(),
                         Rule.UnfencedWrite,

@@ -17,7 +17,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Memory;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variables;
+import dev.fencing.code.value.VariableScopes;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Rule;
@@ -67,7 +67,7 @@ public final class MethodState {
 
     private final ProgramIndex module;
     private final EnclosingMember place;
-    private final Variables variables;
+    private final VariableScopes variables;
 
     private final List<SqlUse> uses = new ArrayList<>();
     private final IdentityHashMap<SqlUse, Permissions.Rights> implementing = new IdentityHashMap<>();
@@ -116,7 +116,7 @@ public final class MethodState {
         this.depth = depth;
         this.evaluation = evaluation;
         this.receiver = receiver;
-        this.variables = new Variables(
+        this.variables = new VariableScopes(
                 evaluation.memory(), name -> types().syntax().variable(name).map(LocalVariable::declaration));
         variables.open();
     }
@@ -167,7 +167,7 @@ public final class MethodState {
         return types().callees();
     }
 
-    public Variables variables() {
+    public VariableScopes variables() {
         return variables;
     }
 

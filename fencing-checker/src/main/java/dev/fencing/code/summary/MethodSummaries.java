@@ -3,7 +3,7 @@ package dev.fencing.code.summary;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.dataflow.EpochFields;
-import dev.fencing.code.dataflow.Invocation;
+import dev.fencing.code.dataflow.EvaluatedBody;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
@@ -349,7 +349,7 @@ public final class MethodSummaries {
                 callee,
                 key -> module.methods()
                         .withBody(callee)
-                        .flatMap(method -> Budget.separately(() -> Invocation.of(
+                        .flatMap(method -> Budget.separately(() -> EvaluatedBody.of(
                                         module, module.type(callee.owner()).orElseThrow(), method)
                                 .body())));
     }

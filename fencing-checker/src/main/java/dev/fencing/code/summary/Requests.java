@@ -4,7 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.Effects;
+import dev.fencing.code.library.ExternalEffects;
 import dev.fencing.code.models.effects.SentRequests;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -35,7 +35,7 @@ final class Requests {
 
     private boolean sends(Member member) {
         if (!member.hasBody()) {
-            return Names.hasAnnotation(member.method().annotations(), Effects::declaresRequest);
+            return Names.hasAnnotation(member.method().annotations(), ExternalEffects::declaresRequest);
         }
         TypedBody body = graph.body(member);
         Budget.spend(body.syntax().calls().size());

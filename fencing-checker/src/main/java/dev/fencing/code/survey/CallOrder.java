@@ -15,8 +15,8 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.survey.RowStatement;
 import dev.fencing.rule.survey.StatementOrder;
+import dev.fencing.rule.survey.SurveyedStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,8 +38,8 @@ final class CallOrder implements StatementOrder {
 
     private final CallGraph graph;
     private final List<JobList.Run> runs;
-    private final Map<RowStatement, List<Site>> own = new HashMap<>();
-    private final Map<RowStatement, Map<Member, List<Span>>> leading = new HashMap<>();
+    private final Map<SurveyedStatement, List<Site>> own = new HashMap<>();
+    private final Map<SurveyedStatement, Map<Member, List<Span>>> leading = new HashMap<>();
     private final Map<Member, List<Site>> callers = new HashMap<>();
     private final Map<Member, List<Statement.If>> branches = new HashMap<>();
 
@@ -48,22 +48,23 @@ final class CallOrder implements StatementOrder {
         this.runs = runs;
     }
 
-    void add(RowStatement statement, List<Site> sites) {
+    void add(SurveyedStatement statement, List<Site> sites) {
         own.put(statement, sites);
     }
 
-    List<Site> sites(RowStatement statement) {
+    List<Site> sites(SurveyedStatement statement) {
         return own.getOrDefault(statement, List.of());
     }
 
     @Override
-    public boolean follows(RowStatement statement, List<RowStatement> earlier, List<RowStatement> between) {
+    public boolean follows(
+            SurveyedStatement statement, List<SurveyedStatement> earlier, List<SurveyedStatement> between) {
         return follows(statement, earlier, between, site -> false);
     }
 
     @Override
     public boolean followsWithoutFailure(
-            RowStatement statement, List<RowStatement> earlier, List<RowStatement> between) {
+            SurveyedStatement statement, List<SurveyedStatement> earlier, List<SurveyedStatement> between) {
         return follows(
                 statement,
                 earlier,
@@ -76,7 +77,10 @@ final class CallOrder implements StatementOrder {
     }
 
     private boolean follows(
-            RowStatement statement, List<RowStatement> earlier, List<RowStatement> between, Predicate<Site> isSkipped) {
+            SurveyedStatement statement,
+            List<SurveyedStatement> earlier,
+            List<SurveyedStatement> between,
+            Predicate<Site> isSkipped) {
         Worklist<Site> pending = Worklist.of(earlier.isEmpty() ? List.of() : sites(statement));
         for (Site site : pending) {
             if (isSkipped.test(site)) {
@@ -96,7 +100,7 @@ final class CallOrder implements StatementOrder {
     }
 
     @Override
-    public boolean sharesTransaction(RowStatement statement, List<RowStatement> earlier) {
+    public boolean sharesTransaction(SurveyedStatement statement, List<SurveyedStatement> earlier) {
         Worklist<Site> pending = Worklist.of(sites(statement));
         boolean isMet = false;
         for (Site site : pending) {
@@ -121,7 +125,7 @@ final class CallOrder implements StatementOrder {
     }
 
     @Override
-    public Set<String> jobs(RowStatement statement) {
+    public Set<String> jobs(SurveyedStatement statement) {
         return runs.stream()
                 .filter(run ->
                         sites(statement).stream().anyMatch(site -> run.callers().containsKey(site.member())))
@@ -130,13 +134,13 @@ final class CallOrder implements StatementOrder {
     }
 
     @Override
-    public boolean isOfRequest(RowStatement statement) {
+    public boolean isOfRequest(SurveyedStatement statement) {
         return Links.of(graph).above(sites(statement).stream().map(Site::member)).stream()
                 .anyMatch(each -> EntryPoints.of(graph).of(each).equals(Optional.of(Start.REQUEST)));
     }
 
     @Override
-    public boolean isCalled(RowStatement statement) {
+    public boolean isCalled(SurveyedStatement statement) {
         return sites(statement).stream()
                 .anyMatch(site -> !callers(site.member()).isEmpty());
     }
@@ -182,9 +186,9 @@ final class CallOrder implements StatementOrder {
     }
 
     /** Returns the end of the last call before a site that leads to one of some statements, or -1. */
-    private int lastBefore(Site site, List<RowStatement> statements) {
+    private int lastBefore(Site site, List<SurveyedStatement> statements) {
         int last = -1;
-        for (RowStatement statement : statements) {
+        for (SurveyedStatement statement : statements) {
             for (Span span :
                     leading.computeIfAbsent(statement, this::leadingTo).getOrDefault(site.member(), List.of())) {
                 if (span.end() > last && span.end() < site.span().end() && !isOtherBranch(span, site)) {
@@ -215,7 +219,7 @@ final class CallOrder implements StatementOrder {
                 : code instanceof Statement.Return || code instanceof Statement.Leave;
     }
 
-    private Map<Member, List<Span>> leadingTo(RowStatement statement) {
+    private Map<Member, List<Span>> leadingTo(SurveyedStatement statement) {
         Map<Member, List<Span>> found = new HashMap<>();
         List<Site> level = sites(statement);
         for (int depth = 0; depth <= NEAR; depth++) {
@@ -223,7 +227,7 @@ final class CallOrder implements StatementOrder {
             for (Site site : level) {
                 if (!found.containsKey(site.member())
                         && depth < NEAR
-                        && !(statement.kind() == RowStatement.Kind.QUERY
+                        && !(statement.kind() == SurveyedStatement.Kind.QUERY
                                 && site.member().method().isVoid())) {
                     next.addAll(callers(site.member()));
                 }

@@ -6,7 +6,7 @@ import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.rule.survey.InferredTable;
-import dev.fencing.rule.survey.RowStatement;
+import dev.fencing.rule.survey.SurveyedStatement;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -58,7 +58,7 @@ record ClaimingMethods(CallGraph graph, CallOrder order) {
                         : Stream.empty());
     }
 
-    private Stream<Member> declaring(RowStatement statement) {
+    private Stream<Member> declaring(SurveyedStatement statement) {
         return order.sites(statement).stream().map(CallOrder.Site::member);
     }
 }

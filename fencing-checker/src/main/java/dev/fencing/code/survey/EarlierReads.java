@@ -11,7 +11,7 @@ import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.Transactions;
-import dev.fencing.code.paths.Step;
+import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
@@ -66,7 +66,7 @@ final class EarlierReads {
     }
 
     /** Returns the state at a step. A call within a class bypasses the proxy, and so the annotations. */
-    State at(Step step, State before, boolean isProxied) {
+    State at(PathStep step, State before, boolean isProxied) {
         State state = at(step.member(), step.at(), before, isProxied);
         return step.reach().onJobConnection() ? state : new State(false, Set.of(), state.source());
     }

@@ -17,8 +17,8 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.survey.ColumnTest;
-import dev.fencing.rule.survey.RowStatement;
 import dev.fencing.rule.survey.StoredValue;
+import dev.fencing.rule.survey.SurveyedStatement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,10 +37,14 @@ final class EntityStatements {
     private static final int DEPTH = 3;
 
     /** A statement on an entity's table. */
-    record Found(Entity entity, RowStatement statement, Span span) {}
+    record Found(Entity entity, SurveyedStatement statement, Span span) {}
 
     private record Run(
-            Entity entity, RowStatement.Kind kind, Span block, Span span, Map<String, Supplier<StoredValue>> stores) {}
+            Entity entity,
+            SurveyedStatement.Kind kind,
+            Span block,
+            Span span,
+            Map<String, Supplier<StoredValue>> stores) {}
 
     private final CallGraph graph;
     private final Entities entities;
@@ -84,15 +88,15 @@ final class EntityStatements {
         return runs.stream()
                 .map(run -> new Found(
                         run.entity(),
-                        new RowStatement(
+                        new SurveyedStatement(
                                 run.kind(),
-                                new RowStatement.Source(
+                                new SurveyedStatement.Source(
                                         file.path(),
                                         run.span().start(),
                                         PathMessages.name(member),
                                         file.written(run.span())),
                                 run.stores(),
-                                run.kind() == RowStatement.Kind.INSERT
+                                run.kind() == SurveyedStatement.Kind.INSERT
                                         ? List.of()
                                         : tests(run.entity(), member, run.span().end(), new HashSet<>(), DEPTH)),
                         run.span()))
@@ -141,7 +145,7 @@ final class EntityStatements {
                 .orElse(code.span());
     }
 
-    private RowStatement.Kind kind(TypedBody body, Entity entity, Expression object) {
+    private SurveyedStatement.Kind kind(TypedBody body, Entity entity, Expression object) {
         if (body.syntax()
                 .chain(object)
                 .anyMatch(each -> each instanceof Expression.New
@@ -154,14 +158,14 @@ final class EntityStatements {
                             .usesOf(object)
                             .flatMap(use -> body.syntax().consumer(use).stream())
                             .anyMatch(call -> call.name().startsWith("updateBy") && SavingCalls.saves(body, call))
-                    ? RowStatement.Kind.ENTITY_CHANGE
-                    : RowStatement.Kind.INSERT;
+                    ? SurveyedStatement.Kind.ENTITY_CHANGE
+                    : SurveyedStatement.Kind.INSERT;
         }
         boolean reloads = body.syntax().chain(object).anyMatch(each -> each instanceof Expression.Call)
                 && new DeclaredTransactions(graph).of(body.member()).isPresent();
         return !reloads && new VersionedEntities(graph.module()).isVersioned(entity.className())
-                ? RowStatement.Kind.VERSIONED_CHANGE
-                : RowStatement.Kind.ENTITY_CHANGE;
+                ? SurveyedStatement.Kind.VERSIONED_CHANGE
+                : SurveyedStatement.Kind.ENTITY_CHANGE;
     }
 
     private Map<String, Supplier<StoredValue>> stores(

@@ -7,8 +7,8 @@ import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Dispatch;
 import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Placements.Placement;
@@ -128,7 +128,7 @@ final class JobList {
                 .filter(any -> !member.method().isPrivate()
                         || !member.method().annotations().isEmpty())
                 .map(kind -> PathMessages.kind(Start.of(kind)))
-                .or(() -> new JobMethods(graph).annotation(member).map(any -> "job"))
+                .or(() -> new FencedJobMethods(graph).annotation(member).map(any -> "job"))
                 .or(() -> graph.methodAnnotations(member)
                         .filter(each -> BackgroundWork.isSchedule(each)
                                 || BackgroundWork.isListener(each)

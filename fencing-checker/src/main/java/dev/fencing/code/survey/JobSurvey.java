@@ -7,8 +7,8 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.BatchParts;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.paths.OpenType;
+import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.survey.JobList.Run;
 import dev.fencing.code.tree.Span;
@@ -50,7 +50,7 @@ public final class JobSurvey {
      * @param flushes whether a change to an entity is likely to be stored here
      * @param reads what the reads up to the step have locked and returned
      */
-    private record Trail(Step step, Chain chain, boolean isTold, boolean flushes, EarlierReads.State reads) {
+    private record Trail(PathStep step, Chain chain, boolean isTold, boolean flushes, EarlierReads.State reads) {
         List<Member> calls() {
             return chain.calls();
         }
@@ -130,7 +130,7 @@ public final class JobSurvey {
                 .filter(member -> findings.getOrDefault(member.in().file().path(), List.of()).stream()
                         .anyMatch(each -> member.method().span().contains(new Span(each.start(), each.start()))))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        Map<String, List<Step>> visited = new HashMap<>();
+        Map<String, List<PathStep>> visited = new HashMap<>();
         List<Trail> writes = writes(run, visited, unclear);
         long near =
                 Math.max(NEAR, writes.stream().mapToLong(Trail::classes).min().orElse(0) + 1);
@@ -167,8 +167,8 @@ public final class JobSurvey {
     }
 
     /** Sums up the writes of one table, given the steps that lead to them. */
-    private Written written(List<Trail> writes, List<Step> visited) {
-        Step first = writes.get(0).step();
+    private Written written(List<Trail> writes, List<PathStep> visited) {
+        PathStep first = writes.get(0).step();
         boolean hasLoaded = stored.hasLoaded(first.table(), visited);
         TreeMap<Form, Trail> byForm = new TreeMap<>();
         Set<Guard> guards = EnumSet.noneOf(Guard.class);
@@ -193,7 +193,7 @@ public final class JobSurvey {
     }
 
     /** Returns the paths to a job's writes, the shortest first, and collects their steps by table. */
-    private List<Trail> writes(Run run, Map<String, List<Step>> visited, Set<Member> unclear) {
+    private List<Trail> writes(Run run, Map<String, List<PathStep>> visited, Set<Member> unclear) {
         List<Trail> found = new ArrayList<>();
         Set<String> touched = run.callers().keySet().stream()
                 .flatMap(member -> stored.touchedBy(member).stream())
@@ -210,7 +210,7 @@ public final class JobSurvey {
                 pending.pollFirstEntry();
                 continue;
             }
-            Step step = trail.step();
+            PathStep step = trail.step();
             String table = step.table();
             boolean isChange = StoredValues.isChange(step);
             if (isChange && stored.isOfGetter(step)) {
@@ -227,7 +227,7 @@ public final class JobSurvey {
             if (run.callers().containsKey(step.member())) {
                 visited.computeIfAbsent(table, key -> new ArrayList<>()).add(step);
             }
-            if (!(step.next() instanceof Step.Call call)) {
+            if (!(step.next() instanceof PathStep.Call call)) {
                 if (isChange && stored.sparesOwner(step)) {
                     if (paths.tables(step.member()).size() == 1) {
                         // The collection's table has a default name, which no migration shows.
@@ -267,7 +267,7 @@ public final class JobSurvey {
         Member entry = run.job().member();
         List<Trail> found = new ArrayList<>();
         for (Member member : run.callers().keySet()) {
-            for (Step step : paths.steps(member)) {
+            for (PathStep step : paths.steps(member)) {
                 if (member.equals(entry)
                         ? run.job().code().test(step.at())
                         : paths.start(step).isPresent() && !JobCode.covers(graph, member, step.at())) {
@@ -288,7 +288,7 @@ public final class JobSurvey {
     }
 
     /** An object that may be of several entities names no table. */
-    private boolean isOfOneEntity(Step write) {
+    private boolean isOfOneEntity(PathStep write) {
         return paths.steps(write.member()).stream()
                 .filter(each -> each.at().span().equals(write.at().span()))
                 .allMatch(each -> each.reach()

@@ -26,9 +26,9 @@ import dev.fencing.rule.parse.TableReads;
 import dev.fencing.rule.survey.ColumnTest;
 import dev.fencing.rule.survey.JobTableInference;
 import dev.fencing.rule.survey.JobTableSearch;
-import dev.fencing.rule.survey.RowStatement;
 import dev.fencing.rule.survey.SqlColumns;
 import dev.fencing.rule.survey.StoredValue;
+import dev.fencing.rule.survey.SurveyedStatement;
 import dev.fencing.rule.survey.TableStatements;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
@@ -60,8 +60,8 @@ final class JobTables {
     private final CallGraph graph;
     private final CallOrder order;
     private final SourceNames names;
-    private final Map<String, List<RowStatement>> statements = new TreeMap<>();
-    private final Map<String, List<RowStatement>> computed = new TreeMap<>();
+    private final Map<String, List<SurveyedStatement>> statements = new TreeMap<>();
+    private final Map<String, List<SurveyedStatement>> computed = new TreeMap<>();
     private final Map<String, TableName> qualified = new HashMap<>();
     private final Map<String, Map<String, String>> columns = new HashMap<>();
     private final Map<String, String> tablesOfEntities = new HashMap<>();
@@ -114,7 +114,7 @@ final class JobTables {
                                 .filter(step -> table(step.entity()).equals(table) && isPartOf(site, step.span())))
                 .map(BuiltConditions.Step::test)
                 .toList();
-        RowStatement statement = new SqlColumns(
+        SurveyedStatement statement = new SqlColumns(
                         update,
                         columns(table),
                         first.map(site -> new JavaValues(graph)
@@ -233,7 +233,8 @@ final class JobTables {
                         if (ManagedEntities.deletes(member.method().name())) {
                             add(
                                     table(entity),
-                                    new RowStatement(RowStatement.Kind.DELETE, source(member, at), Map.of(), tests),
+                                    new SurveyedStatement(
+                                            SurveyedStatement.Kind.DELETE, source(member, at), Map.of(), tests),
                                     uses(member, at));
                         } else {
                             addQuery(table(entity), member, at, false, tests);
@@ -294,8 +295,8 @@ final class JobTables {
         if (!tests.isEmpty()) {
             add(
                     table,
-                    new RowStatement(
-                            locks || hasLockMode ? RowStatement.Kind.LOCKING_QUERY : RowStatement.Kind.QUERY,
+                    new SurveyedStatement(
+                            locks || hasLockMode ? SurveyedStatement.Kind.LOCKING_QUERY : SurveyedStatement.Kind.QUERY,
                             source(member, at),
                             Map.of(),
                             tests),
@@ -303,15 +304,15 @@ final class JobTables {
         }
     }
 
-    private static RowStatement.Source source(Member member, Span at) {
-        return new RowStatement.Source(
+    private static SurveyedStatement.Source source(Member member, Span at) {
+        return new SurveyedStatement.Source(
                 member.in().file().path(),
                 at.start(),
                 PathMessages.name(member),
                 member.method().name());
     }
 
-    private void add(String table, RowStatement statement, List<Site> sites) {
+    private void add(String table, SurveyedStatement statement, List<Site> sites) {
         statements.computeIfAbsent(table, key -> new ArrayList<>()).add(statement);
         order.add(statement, sites);
     }

@@ -19,8 +19,8 @@ import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.paths.Step;
-import dev.fencing.code.paths.Write;
+import dev.fencing.code.paths.PathStep;
+import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
@@ -56,23 +56,23 @@ final class StoredValues {
     }
 
     /** Whether a write only changes an object, and leaves the statement to dirty checking. */
-    static boolean isChange(Step write) {
+    static boolean isChange(PathStep write) {
         return isOfKind(write, OrmWrites.DIRTY_CHECK);
     }
 
-    static boolean isCascade(Step write) {
+    static boolean isCascade(PathStep write) {
         return isOfKind(write, OrmWrites.CASCADE);
     }
 
-    private static boolean isOfKind(Step write, String kind) {
+    private static boolean isOfKind(PathStep write, String kind) {
         return write.own()
-                .flatMap(Write::site)
+                .flatMap(PathWrite::site)
                 .filter(site -> site.kind().equals(kind))
                 .isPresent();
     }
 
     /** Whether a change is only made by a getter, which fills a default or a cache. */
-    boolean isOfGetter(Step change) {
+    boolean isOfGetter(PathStep change) {
         return !editedTables
                 .computeIfAbsent(
                         change.member(),
@@ -84,7 +84,7 @@ final class StoredValues {
     }
 
     /** Whether a change is only to a collection that is stored in another table than its owner's. */
-    boolean sparesOwner(Step change) {
+    boolean sparesOwner(PathStep change) {
         String table = change.reach().table().name().name();
         List<Change> ofOwner = editsIn(change.member()).stream()
                 .filter(site -> site.at().span().equals(change.at().span()))
@@ -104,13 +104,13 @@ final class StoredValues {
     }
 
     /** Whether a write reaches the rows of another entity only if some of those are new or changed. */
-    boolean needsChildren(Step write) {
+    boolean needsChildren(PathStep write) {
         FencedTable table = write.reach().table();
         String method = Trees.methodOf(write.at());
         if (!rows.contains(table.name().name()) || ManagedEntities.deletes(method) || method.equals("clear")) {
             return false;
         }
-        return isChange(write) ? write.own().flatMap(Write::indirection).isEmpty() : isCascade(write);
+        return isChange(write) ? write.own().flatMap(PathWrite::indirection).isEmpty() : isCascade(write);
     }
 
     /** Returns the tables of the entities that a method creates or changes. */
@@ -174,24 +174,24 @@ final class StoredValues {
     }
 
     /** Whether one of the steps on a job's paths to a table changes or saves an entity that was loaded from it. */
-    boolean hasLoaded(String table, List<Step> steps) {
+    boolean hasLoaded(String table, List<PathStep> steps) {
         Set<Member> ofJob = members(steps);
         return steps.stream()
                 .filter(step -> !WriterAdvice.isGeneric(step))
-                .map(Step::member)
+                .map(PathStep::member)
                 .distinct()
                 .anyMatch(member -> loadedIn(member, ofJob).contains(table));
     }
 
     /** Whether a write is a cascade from a new entity, whose children are taken to be new too. */
-    boolean isOfNewParent(Step write, List<Step> steps) {
+    boolean isOfNewParent(PathStep write, List<PathStep> steps) {
         return isCascade(write)
                 && write.at() instanceof Expression.Call call
                 && !isLoaded(write.member(), orm.origins().saved(graph.body(write.member()), call), members(steps));
     }
 
-    private static Set<Member> members(List<Step> steps) {
-        return steps.stream().map(Step::member).collect(Collectors.toSet());
+    private static Set<Member> members(List<PathStep> steps) {
+        return steps.stream().map(PathStep::member).collect(Collectors.toSet());
     }
 
     /** Returns the tables of the loaded entities that a method changes or saves. */

@@ -12,7 +12,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.VersionedEntities;
-import dev.fencing.code.paths.Step;
+import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
@@ -41,7 +41,7 @@ final class WriteForms {
     }
 
     /** @param hasLoaded whether the job changes or saves an entity of the table that it has loaded */
-    Form of(Step write, EarlierReads.Source source, boolean hasLoaded) {
+    Form of(PathStep write, EarlierReads.Source source, boolean hasLoaded) {
         TableName table = write.reach().table().name();
         List<Form> ofSql = write.own().stream()
                 .flatMap(each -> each.statements().stream())
@@ -109,7 +109,7 @@ final class WriteForms {
     }
 
     /** A library generates the statement from the name of its method, or of a repository's. */
-    private Form generated(Step write, EarlierReads.Source source, boolean hasLoaded) {
+    private Form generated(PathStep write, EarlierReads.Source source, boolean hasLoaded) {
         if (StoredValues.isChange(write)) {
             return changesOnlySaved(write) ? Form.INSERTS : Form.SAVES_LOADED;
         }
@@ -148,7 +148,7 @@ final class WriteForms {
     }
 
     /** If the saved entity was not new, the call that saves it is a write of its own. */
-    private boolean changesOnlySaved(Step change) {
+    private boolean changesOnlySaved(PathStep change) {
         return orm.changesIn(change.member()).stream()
                 .filter(site -> site.at().span().equals(change.at().span()))
                 .allMatch(site -> site.origin().source() == Change.Source.SAVED);

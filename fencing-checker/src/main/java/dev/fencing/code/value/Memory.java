@@ -19,7 +19,7 @@ public final class Memory {
     private final List<Variable> shared = new ArrayList<>();
     private int lastId;
     private int combinations = 1;
-    private @Nullable Site context;
+    private @Nullable AllocationSite context;
     private final Deque<Map<Variable, Deque<Value>>> observers = new ArrayDeque<>();
 
     public Store store() {
@@ -32,15 +32,15 @@ public final class Memory {
 
     /** Evaluates an expression, which is part of the context of the objects that are allocated meanwhile. */
     public Value within(Span expression, Supplier<Value> evaluation) {
-        Site outer = context;
+        AllocationSite outer = context;
         context = site(expression);
         Value result = evaluation.get();
         context = outer;
         return result;
     }
 
-    Site site(Span at) {
-        return new Site(at, context);
+    AllocationSite site(Span at) {
+        return new AllocationSite(at, context);
     }
 
     /** Returns the cells whose references are no longer all followed, in the order in which that happened. */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param status the column, or {@link ClaimTable#NONE}
  * @param lease the column, or {@link ClaimTable#NONE}
  */
-record ClaimCandidate(TableStatements table, RowStatement claim, String status, String lease) {
+record ClaimCandidate(TableStatements table, SurveyedStatement claim, String status, String lease) {
 
     boolean hasStatus() {
         return !status.equals(ClaimTable.NONE);
@@ -39,7 +39,7 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
                             && (isNamed
                                     || claim.testsAge(lease)
                                     || ends().findAny().isPresent()));
-            if (claim.kind() == RowStatement.Kind.INSERT) {
+            if (claim.kind() == SurveyedStatement.Kind.INSERT) {
                 return (isNamed || hasHolder || !table.order().jobs(claim).isEmpty()) && isEnded();
             }
             // A login also tests and sets locked_until, but in a request, and for no holder.
@@ -93,7 +93,7 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
     }
 
     /** Returns the statements that free or take a held row by its age, and the queries that choose one for that. */
-    List<RowStatement> takeovers() {
+    List<SurveyedStatement> takeovers() {
         return table.all().stream()
                 .filter(each -> each.testsAge(lease)
                         && (each.mayFind(status, held()) || each.tests(lease, ColumnTest.Kind.ALTERNATIVE)))
@@ -104,7 +104,7 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
                                         || ColumnNames.LEASE.test(lease)))
                         || (claim.changesRow() ? each.mentioned(status) : each.accepted(status)).containsAll(held()))
                 // Purging finished jobs frees none.
-                .filter(each -> each.kind() != RowStatement.Kind.DELETE || !hasStatus() || !claim.changesRow())
+                .filter(each -> each.kind() != SurveyedStatement.Kind.DELETE || !hasStatus() || !claim.changesRow())
                 // A trigger or the ORM can set updated_at, but then the reaper must ask for the held status.
                 .filter(each -> claim.fills(lease)
                         || (!claim.assigns(lease) && each.mentioned(status).containsAll(held())))
@@ -118,13 +118,13 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
 
     /** Without a takeover, only background work or an epoch tells a job from any other row with a status. */
     private boolean startsWork() {
-        List<RowStatement> ends = ends().filter(each ->
+        List<SurveyedStatement> ends = ends().filter(each ->
                         !claim.accepted(status).containsAll(each.value(status).constants())
                                 || each.value(status).constants().isEmpty())
                 .toList();
         if (ends.isEmpty()
                 || table.all().stream()
-                        .anyMatch(each -> each.kind() == RowStatement.Kind.INSERT
+                        .anyMatch(each -> each.kind() == SurveyedStatement.Kind.INSERT
                                 && each.value(status).constants().equals(held()))) {
             return false;
         }
@@ -164,7 +164,7 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
                                                 each.compares(column) || each.stores(column, StoredValue.Kind.NULL)));
     }
 
-    private boolean waits(RowStatement statement) {
+    private boolean waits(SurveyedStatement statement) {
         return !statement.accepted(status).isEmpty()
                 && !statement.accepted(status).containsAll(held());
     }
@@ -208,20 +208,20 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
     }
 
     /** Returns the statements that can end the claim before it expires. */
-    Stream<RowStatement> ends() {
+    Stream<SurveyedStatement> ends() {
         return table.changes().stream()
                 .filter(each -> !each.equals(claim)
                         && changesClaim(each)
                         && !each.tests(lease, ColumnTest.Kind.LESS)
                         && each.mayFind(status, held()))
                 .filter(each -> !hasStatus()
-                        || each.kind() == RowStatement.Kind.DELETE
+                        || each.kind() == SurveyedStatement.Kind.DELETE
                         || (each.assigns(status)
                                 && !each.value(status).constants().equals(held())));
     }
 
     boolean isEnded() {
-        List<RowStatement> others = takeovers();
+        List<SurveyedStatement> others = takeovers();
         return ends().anyMatch(each -> table.order().followsWithoutFailure(each, List.of(claim), others));
     }
 
@@ -234,7 +234,7 @@ record ClaimCandidate(TableStatements table, RowStatement claim, String status, 
                                 || (ColumnNames.LEASE.test(column) && claim.fills(column))));
     }
 
-    private boolean changesClaim(RowStatement write) {
-        return write.kind() == RowStatement.Kind.DELETE || write.assigns(status) || write.assigns(lease);
+    private boolean changesClaim(SurveyedStatement write) {
+        return write.kind() == SurveyedStatement.Kind.DELETE || write.assigns(status) || write.assigns(lease);
     }
 }

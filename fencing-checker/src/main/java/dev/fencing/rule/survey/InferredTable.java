@@ -51,9 +51,9 @@ public record InferredTable(
     }
 
     /** A statement, with the states in which it finds a row, and those in which it leaves it. */
-    public record Step(RowStatement statement, Role role, List<String> from, List<String> to) {}
+    public record Step(SurveyedStatement statement, Role role, List<String> from, List<String> to) {}
 
-    public List<RowStatement> statements(Predicate<Role> wanted) {
+    public List<SurveyedStatement> statements(Predicate<Role> wanted) {
         return steps.stream()
                 .filter(each -> wanted.test(each.role()))
                 .map(Step::statement)

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class JobTableInference {
     private final TableStatements table;
     private final ClaimCandidate best;
-    private final RowStatement claim;
+    private final SurveyedStatement claim;
 
     private JobTableInference(ClaimCandidate best) {
         this.table = best.table();
@@ -30,7 +30,8 @@ public final class JobTableInference {
     /** Judges one table. {@code key} gives its primary key, which is empty if it is unknown. */
     public static Optional<InferredTable> of(TableName name, TableStatements table, Supplier<List<String>> key) {
         List<String> leases = withNone(table.aged().stream());
-        Set<String> tested = table.all().stream().flatMap(RowStatement::tested).collect(Collectors.toSet());
+        Set<String> tested =
+                table.all().stream().flatMap(SurveyedStatement::tested).collect(Collectors.toSet());
         List<ClaimCandidate> candidates = table.all().stream()
                 .filter(each -> each.changesRow() || leases.size() > 1)
                 .flatMap(write -> withNone(write.assigned()
@@ -54,11 +55,11 @@ public final class JobTableInference {
      * Returns the likely claims among statements whose table's name is computed, and whose queries are therefore
      * unknown.
      */
-    public static List<RowStatement> claimsAmong(List<RowStatement> statements) {
-        Predicate<String> isLease = ColumnNames.LEASE.or(column ->
-                statements.stream().anyMatch(each -> each.kind() == RowStatement.Kind.UPDATE && each.testsAge(column)));
+    public static List<SurveyedStatement> claimsAmong(List<SurveyedStatement> statements) {
+        Predicate<String> isLease = ColumnNames.LEASE.or(column -> statements.stream()
+                .anyMatch(each -> each.kind() == SurveyedStatement.Kind.UPDATE && each.testsAge(column)));
         return statements.stream()
-                .filter(RowStatement::changesRow)
+                .filter(SurveyedStatement::changesRow)
                 .filter(each -> each.skipsLocked()
                         || each.assigned()
                                 .filter(isLease)
@@ -116,7 +117,7 @@ public final class JobTableInference {
         boolean isHeartbeat = best.hasLease()
                 && !claim.stores(lease, StoredValue.Kind.LATER)
                 && (claim.stores(lease, StoredValue.Kind.NOW) || !ColumnNames.EXPIRY.test(lease));
-        List<RowStatement> claims =
+        List<SurveyedStatement> claims =
                 table.all().stream().filter(each -> claims(each, key)).toList();
         return new StatementRoles(
                         best,
@@ -136,7 +137,7 @@ public final class JobTableInference {
     }
 
     /** Whether a statement makes the same move as the best claim. */
-    private boolean claims(RowStatement other, List<String> key) {
+    private boolean claims(SurveyedStatement other, List<String> key) {
         ClaimCandidate same = new ClaimCandidate(table, other, best.status(), best.lease());
         if (other.equals(claim)) {
             return true;
@@ -148,7 +149,7 @@ public final class JobTableInference {
                     && other.tests(best.lease(), ColumnTest.Kind.LESS)
                     && !other.assigns(best.status())
                     && !same.isOfHolder();
-        } else if (other.kind() == RowStatement.Kind.INSERT) {
+        } else if (other.kind() == SurveyedStatement.Kind.INSERT) {
             // The first claim of a lock stores all that a takeover does. An enqueued job has no holder yet.
             return best.hasStatus()
                     || (other.fills(best.lease())
@@ -185,11 +186,11 @@ public final class JobTableInference {
         return Stream.concat(best.held().stream(), later).distinct().toList();
     }
 
-    private boolean isAfterClaim(RowStatement move) {
+    private boolean isAfterClaim(SurveyedStatement move) {
         return !move.equals(claim) && table.order().follows(move, List.of(claim), List.of());
     }
 
-    private boolean releases(RowStatement move) {
+    private boolean releases(SurveyedStatement move) {
         return claim.assigned().anyMatch(column -> move.stores(column, StoredValue.Kind.NULL) && claim.fills(column));
     }
 

@@ -22,5 +22,5 @@ public record JobTableSearch(
     public record Table(InferredTable inferred, List<String> claimMethods) {}
 
     /** The job tables, and the likely claims of tables whose names are computed. */
-    public record Result(List<Table> tables, List<RowStatement> computed) {}
+    public record Result(List<Table> tables, List<SurveyedStatement> computed) {}
 }

@@ -70,16 +70,16 @@ public final class SqlColumns {
     }
 
     /** Reads a write. {@code others} are the tests that Java or a query builder adds to its SQL. */
-    public RowStatement write(SeenUpdate update, String method, List<ColumnTest> others) {
+    public SurveyedStatement write(SeenUpdate update, String method, List<ColumnTest> others) {
         Map<String, Supplier<StoredValue>> stores = new LinkedHashMap<>();
         update.assignments()
                 .forEach(each ->
                         stores.put(columns.apply(each.column()), StoredValue.lazily(() -> stored(each.value()))));
-        return new RowStatement(
+        return new SurveyedStatement(
                 update.onlyInserts()
-                        ? RowStatement.Kind.INSERT
-                        : stores.isEmpty() ? RowStatement.Kind.DELETE : RowStatement.Kind.UPDATE,
-                new RowStatement.Source(
+                        ? SurveyedStatement.Kind.INSERT
+                        : stores.isEmpty() ? SurveyedStatement.Kind.DELETE : SurveyedStatement.Kind.UPDATE,
+                new SurveyedStatement.Source(
                         update.path(), update.start(), method, all.asWritten().replace(SqlText.HOLE, '…')),
                 stores,
                 Stream.concat(tests().stream(), others.stream()).toList());

@@ -6,18 +6,19 @@ import java.util.Set;
 /** Who runs the statements of a table, and in which order. */
 public interface StatementOrder {
     /** Whether some path runs a statement after one of {@code earlier}, with none of {@code between} in between. */
-    boolean follows(RowStatement statement, List<RowStatement> earlier, List<RowStatement> between);
+    boolean follows(SurveyedStatement statement, List<SurveyedStatement> earlier, List<SurveyedStatement> between);
 
     /** The same, on a path through no catch block. A failure can also follow the statement that completes a job. */
-    boolean followsWithoutFailure(RowStatement statement, List<RowStatement> earlier, List<RowStatement> between);
+    boolean followsWithoutFailure(
+            SurveyedStatement statement, List<SurveyedStatement> earlier, List<SurveyedStatement> between);
 
     /** Whether every path to a statement has run one of {@code earlier} in the same transaction. */
-    boolean sharesTransaction(RowStatement statement, List<RowStatement> earlier);
+    boolean sharesTransaction(SurveyedStatement statement, List<SurveyedStatement> earlier);
 
     /** Returns the names of the jobs and listeners that reach a statement. */
-    Set<String> jobs(RowStatement statement);
+    Set<String> jobs(SurveyedStatement statement);
 
-    boolean isOfRequest(RowStatement statement);
+    boolean isOfRequest(SurveyedStatement statement);
 
-    boolean isCalled(RowStatement statement);
+    boolean isCalled(SurveyedStatement statement);
 }

@@ -12,27 +12,28 @@ import java.util.stream.Stream;
 /** Says who runs each statement of a job table. Only what a worker reaches after its claim can be a stale worker's. */
 final class StatementRoles {
     private final ClaimCandidate best;
-    private final List<RowStatement> claims;
+    private final List<SurveyedStatement> claims;
     private final ClaimTable declared;
     private final boolean hasToken;
     private final TableStatements table;
     private final StatementOrder order;
-    private final List<RowStatement> reaping;
+    private final List<SurveyedStatement> reaping;
     private final boolean seesWorker;
 
-    StatementRoles(ClaimCandidate best, List<RowStatement> claims, ClaimTable declared, boolean hasToken) {
+    StatementRoles(ClaimCandidate best, List<SurveyedStatement> claims, ClaimTable declared, boolean hasToken) {
         this.best = best;
         this.claims = claims;
         this.declared = declared;
         this.hasToken = hasToken;
         this.table = best.table();
         this.order = table.order();
-        this.reaping = best.takeovers().stream().filter(RowStatement::isQuery).toList();
+        this.reaping =
+                best.takeovers().stream().filter(SurveyedStatement::isQuery).toList();
         this.seesWorker = best.ends().anyMatch(each -> !claims.contains(each) && order.follows(each, claims, reaping));
     }
 
     InferredTable table() {
-        List<RowStatement> ofWorker =
+        List<SurveyedStatement> ofWorker =
                 table.changes().stream().filter(this::isOfWorker).toList();
         // A holder or ticket is stored for other transactions to see, so such a claim commits.
         Takeover takeover = declared.holderColumn().isEmpty()
@@ -75,13 +76,13 @@ final class StatementRoles {
     }
 
     /** A changed entity may be flushed only at the commit. */
-    private boolean locksRow(RowStatement claim) {
+    private boolean locksRow(SurveyedStatement claim) {
         return table.withChoosing(claim)
-                .anyMatch(each ->
-                        each.kind() == RowStatement.Kind.UPDATE || each.kind() == RowStatement.Kind.LOCKING_QUERY);
+                .anyMatch(each -> each.kind() == SurveyedStatement.Kind.UPDATE
+                        || each.kind() == SurveyedStatement.Kind.LOCKING_QUERY);
     }
 
-    private boolean isOfWorker(RowStatement write) {
+    private boolean isOfWorker(SurveyedStatement write) {
         if (claims.contains(write)
                 || write.tests(best.lease(), ColumnTest.Kind.LESS)
                 || !write.mayFind(best.status(), declared.claimedStatuses())) {
@@ -107,11 +108,11 @@ final class StatementRoles {
                                 : write.tested().noneMatch(write::testsAge)));
     }
 
-    private boolean isReaper(RowStatement write) {
+    private boolean isReaper(SurveyedStatement write) {
         return write.tests(best.lease(), ColumnTest.Kind.LESS) || order.follows(write, reaping, claims);
     }
 
-    private Role ofWorker(RowStatement write) {
+    private Role ofWorker(SurveyedStatement write) {
         if (hasToken && write.compares(declared.epochColumn())) {
             return Role.WITH_TOKEN;
         } else if (declared.holderColumn()
@@ -120,13 +121,13 @@ final class StatementRoles {
             return Role.WITH_NAME;
         }
         // Java may compare the token of a locked row.
-        List<RowStatement> checks = table.all().stream()
+        List<SurveyedStatement> checks = table.all().stream()
                 .filter(each -> !each.equals(write)
                         && (claims.contains(each)
                                 || comparesClaim(each)
                                 || (hasToken
-                                        && write.kind() == RowStatement.Kind.UPDATE
-                                        && each.kind() == RowStatement.Kind.LOCKING_QUERY)))
+                                        && write.kind() == SurveyedStatement.Kind.UPDATE
+                                        && each.kind() == SurveyedStatement.Kind.LOCKING_QUERY)))
                 .toList();
         return mayMissOwnRow(write)
                         || write.testsAge(best.lease())
@@ -136,13 +137,13 @@ final class StatementRoles {
                 : Role.STALE;
     }
 
-    private boolean mayMissOwnRow(RowStatement write) {
+    private boolean mayMissOwnRow(SurveyedStatement write) {
         if (!write.isOfEntity()) {
             return declared.declaredKey().stream().anyMatch(write::selectsBy)
                     && !declared.declaredKey().stream().allMatch(write::selectsBy);
         }
         // The object may never be saved, or only carry the values for a statement that compares the token.
-        return write.kind() == RowStatement.Kind.VERSIONED_CHANGE
+        return write.kind() == SurveyedStatement.Kind.VERSIONED_CHANGE
                 || (!write.assigns(best.status()) && !write.assigns(best.lease()))
                 || table.changes().stream()
                         .anyMatch(each -> !each.isOfEntity()
@@ -151,7 +152,7 @@ final class StatementRoles {
                                 && order.follows(each, List.of(write), claims));
     }
 
-    private boolean comparesClaim(RowStatement statement) {
+    private boolean comparesClaim(SurveyedStatement statement) {
         return best.claim()
                 .assigned()
                 .anyMatch(column -> !column.equals(best.status())
@@ -162,10 +163,10 @@ final class StatementRoles {
                         && !(best.claim().compares(column) && best.claim().stores(column, StoredValue.Kind.UNKNOWN)));
     }
 
-    private Role ofOther(RowStatement write) {
+    private Role ofOther(SurveyedStatement write) {
         if (claims.contains(write)) {
             return Role.CLAIM;
-        } else if (write.kind() == RowStatement.Kind.INSERT) {
+        } else if (write.kind() == SurveyedStatement.Kind.INSERT) {
             return Role.ENQUEUE;
         } else if (isReaper(write) && write.mayFind(best.status(), declared.claimedStatuses())) {
             return Role.REAPER;
@@ -175,7 +176,7 @@ final class StatementRoles {
         return order.isOfRequest(write) && order.jobs(write).isEmpty() ? Role.REQUEST : Role.OTHER;
     }
 
-    private InferredTable.Step step(RowStatement write, Role role) {
+    private InferredTable.Step step(SurveyedStatement write, Role role) {
         List<String> held = best.hasStatus() ? declared.claimedStatuses() : List.of(JobStep.HELD);
         List<String> from = write.accepted(best.status());
         if (from.isEmpty() && role == Role.CLAIM) {
@@ -184,7 +185,7 @@ final class StatementRoles {
                     .distinct()
                     .toList();
         }
-        if (write.kind() == RowStatement.Kind.INSERT) {
+        if (write.kind() == SurveyedStatement.Kind.INSERT) {
             from = List.of(JobStep.NO_ROW);
         } else if (from.isEmpty()) {
             from = switch (role) {
@@ -196,14 +197,14 @@ final class StatementRoles {
         return new InferredTable.Step(write, role, from, role == Role.CLAIM ? held.subList(0, 1) : after(write));
     }
 
-    private List<String> after(RowStatement write) {
-        if (write.kind() == RowStatement.Kind.DELETE) {
+    private List<String> after(SurveyedStatement write) {
+        if (write.kind() == SurveyedStatement.Kind.DELETE) {
             return List.of(JobStep.NO_ROW);
         } else if (write.assigns(best.status())) {
             List<String> statuses = write.value(best.status()).constants();
             return statuses.isEmpty() ? List.of(JobStep.ANY) : statuses;
         }
-        return write.kind() == RowStatement.Kind.INSERT
+        return write.kind() == SurveyedStatement.Kind.INSERT
                         || (!best.hasStatus() && write.assigns(best.lease()) && !write.fills(best.lease()))
                 ? List.of(JobStep.FREE)
                 : List.of();

@@ -7,22 +7,22 @@ import java.util.stream.Stream;
 
 /** All statements of one table. */
 public final class TableStatements {
-    private final List<RowStatement> all;
-    private final List<RowStatement> changes;
+    private final List<SurveyedStatement> all;
+    private final List<SurveyedStatement> changes;
     private final StatementOrder order;
-    private final Map<RowStatement, List<RowStatement>> choosing = new HashMap<>();
+    private final Map<SurveyedStatement, List<SurveyedStatement>> choosing = new HashMap<>();
 
-    public TableStatements(List<RowStatement> all, StatementOrder order) {
+    public TableStatements(List<SurveyedStatement> all, StatementOrder order) {
         this.all = all;
-        this.changes = all.stream().filter(RowStatement::changesRow).toList();
+        this.changes = all.stream().filter(SurveyedStatement::changesRow).toList();
         this.order = order;
     }
 
-    List<RowStatement> all() {
+    List<SurveyedStatement> all() {
         return all;
     }
 
-    List<RowStatement> changes() {
+    List<SurveyedStatement> changes() {
         return changes;
     }
 
@@ -31,7 +31,7 @@ public final class TableStatements {
     }
 
     /** Returns the queries that may have chosen the row of a write: no write in between changes what they test. */
-    List<RowStatement> choosing(RowStatement write) {
+    List<SurveyedStatement> choosing(SurveyedStatement write) {
         return choosing.computeIfAbsent(
                 write,
                 key -> all.stream()
@@ -46,7 +46,7 @@ public final class TableStatements {
                         .toList());
     }
 
-    Stream<RowStatement> withChoosing(RowStatement write) {
+    Stream<SurveyedStatement> withChoosing(SurveyedStatement write) {
         return Stream.concat(Stream.of(write), choosing(write).stream());
     }
 

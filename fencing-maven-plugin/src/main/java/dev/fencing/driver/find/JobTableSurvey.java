@@ -16,7 +16,7 @@ import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.survey.InferredTable;
 import dev.fencing.rule.survey.InferredTable.Role;
 import dev.fencing.rule.survey.JobTableSearch;
-import dev.fencing.rule.survey.RowStatement;
+import dev.fencing.rule.survey.SurveyedStatement;
 import dev.fencing.schema.Column;
 import dev.fencing.schema.DataType;
 import dev.fencing.schema.Schema;
@@ -128,7 +128,7 @@ public final class JobTableSurvey {
         return new Result(
                 tables,
                 found.computed().stream()
-                        .map(RowStatement::source)
+                        .map(SurveyedStatement::source)
                         .map(each -> each.path() + ":" + view.line(each.path(), each.start())
                                 + (each.method().isEmpty() ? "" : " in " + each.method()))
                         .distinct()
@@ -159,7 +159,7 @@ public final class JobTableSurvey {
     }
 
     private SurveyedJobTable.Judged judged(InferredTable table, InferredTable.Step step, List<Fault> faults) {
-        RowStatement.Source source = step.statement().source();
+        SurveyedStatement.Source source = step.statement().source();
         String name = table.table().name().toString();
         int line = view.line(source.path(), source.start());
         Set<Rule> rules = faults.stream()

@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.table.FencedTable;
@@ -19,7 +19,7 @@ public final class OrmMessages {
         if (SpringPresence.of(graph).isAbsent(member)) {
             return JobAdvice.WITHOUT_SPRING;
         }
-        return new JobMethods(graph).isLifecycleCallback(member)
+        return new FencedJobMethods(graph).isLifecycleCallback(member)
                 ? "To run a job at startup, use a @FencedJob method with "
                         + PathMessages.language(member).startupListener() + " instead."
                 : "Make it a public instance method of a bean, and remove final from it and its class. A record is final.";

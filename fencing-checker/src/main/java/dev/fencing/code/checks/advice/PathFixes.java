@@ -6,18 +6,18 @@ import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.Dispatch;
 import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.JobMethods;
-import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.Route;
-import dev.fencing.code.paths.Step;
+import dev.fencing.code.paths.ReportedPath;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
@@ -72,8 +72,8 @@ public final class PathFixes {
      *
      * @param chain the steps of the first route, down to its write
      */
-    public String fix(List<Route> routes, List<Step> chain) {
-        Route route = routes.get(0);
+    public String fix(List<ReportedPath> routes, List<PathStep> chain) {
+        ReportedPath route = routes.get(0);
         Reach reach = route.step().reach();
         if (reach.isCovered() && reach.table().hasEpochColumn()) {
             return route.start() == Start.JOB || route.start().hasClaim()
@@ -90,7 +90,7 @@ public final class PathFixes {
                 + (language == Language.KOTLIN && startsCoroutine(chain) ? CARRY_COROUTINE : "");
     }
 
-    private boolean startsCoroutine(List<Step> chain) {
+    private boolean startsCoroutine(List<PathStep> chain) {
         return messages.handOff(chain)
                 .flatMap(step -> new HandOffs(graph)
                         .around(step.member(), step.at())
@@ -99,8 +99,8 @@ public final class PathFixes {
                 .isPresent();
     }
 
-    private String remedy(List<Route> routes, List<Step> chain) {
-        Route route = routes.get(0);
+    private String remedy(List<ReportedPath> routes, List<PathStep> chain) {
+        ReportedPath route = routes.get(0);
         Reach reach = route.step().reach();
         boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
         List<Member> handlers = (route.lacksLease() && !route.isMoved()) || route.start() == Start.ESCAPED
@@ -133,13 +133,13 @@ public final class PathFixes {
         };
     }
 
-    private String declare(Route route, List<Step> chain, boolean background) {
+    private String declare(ReportedPath route, List<PathStep> chain, boolean background) {
         return writers.declare(chain, route.steps().size() - 1, background);
     }
 
     /** The fix keeps its condition, because declaring a job to be a non-job writer would leave it unfenced. */
-    private String ofUnknown(Route route, List<Step> chain) {
-        Step first = route.first();
+    private String ofUnknown(ReportedPath route, List<PathStep> chain) {
+        PathStep first = route.first();
         String subject = "If " + (route.isMoved() ? PathMessages.name(first.member()) : "it");
         boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
         if (WriterAdvice.isGeneric(first)
@@ -160,20 +160,20 @@ public final class PathFixes {
     }
 
     /** Returns the jobs that a dispatcher runs on the way to the writes, unless it also writes without them. */
-    private List<Member> handlers(Route route) {
+    private List<Member> handlers(ReportedPath route) {
         Set<Member> found = new LinkedHashSet<>();
-        Set<Step.Call> seen = new HashSet<>();
+        Set<PathStep.Call> seen = new HashSet<>();
         Member entry = route.first().member();
-        Deque<Step> pending = paths.steps(entry).stream()
+        Deque<PathStep> pending = paths.steps(entry).stream()
                 .filter(step -> step.at().span().equals(route.first().at().span()))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         while (!pending.isEmpty()) {
-            Step step = pending.pop();
-            if (!(step.next() instanceof Step.Call call)) {
+            PathStep step = pending.pop();
+            if (!(step.next() instanceof PathStep.Call call)) {
                 return List.of();
             } else if (new Dispatch(graph).runsJob(entry, step.member(), step.at(), call.callee())
                     && Components.of(graph).mayIntercept(call.callee())
-                    && Proxies.of(graph)
+                    && ProxyTracer.of(graph)
                             .withoutProxy(
                                     step.member(), graph.body(step.member()).receiver(step.at()))
                             .isEmpty()) {
@@ -186,22 +186,22 @@ public final class PathFixes {
     }
 
     /** Many entry points share the finding, but each needs an annotation of its own. */
-    private String forEach(List<Route> routes) {
+    private String forEach(List<ReportedPath> routes) {
         List<String> names = routes.stream()
                 .map(each -> PathMessages.name(each.first().member()))
                 .distinct()
                 .toList();
         String list = String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
                 + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
-        Route route = routes.get(0);
+        ReportedPath route = routes.get(0);
         return (route.lacksLease()
                         ? "Give each of these jobs a lease: "
                         : "Give a lease to those of these methods that are jobs: ")
                 + list + ". For the first, " + uncapitalize(startJob(route));
     }
 
-    private String escaped(Route route, List<Step> chain) {
-        Step first = route.first();
+    private String escaped(ReportedPath route, List<PathStep> chain) {
+        PathStep first = route.first();
         Set<Contexts.Context> callers = contexts.of(first.member());
         if (Contexts.areFenced(callers)
                 || Contexts.areFenced(contexts.at(first.member(), first.at()))
@@ -226,7 +226,7 @@ public final class PathFixes {
     }
 
     /** Returns how to settle a task whoever starts it. */
-    private String ownLease(Step step) {
+    private String ownLease(PathStep step) {
         return messages.isAsynchronous(step.member())
                 ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
                         + jobs.annotation(step.member()) + "." + jobs.changeResult(step.member())
@@ -236,12 +236,12 @@ public final class PathFixes {
     }
 
     /** Returns how to keep a write in its job. */
-    private String stay(List<Step> chain) {
+    private String stay(List<PathStep> chain) {
         if (messages.isOnOtherPool(chain)) {
             return USE_POOL;
         }
         return chain.stream()
-                .map(Step::member)
+                .map(PathStep::member)
                 .filter(messages::isAsynchronous)
                 .findFirst()
                 .map(async -> jobs.hasDeferredResult(async)
@@ -258,7 +258,7 @@ public final class PathFixes {
                                 : "In a job, make the call directly, instead of in a callback.");
     }
 
-    private String startJob(Route route) {
+    private String startJob(ReportedPath route) {
         Member member = route.first().member();
         if (SpringPresence.of(graph).isAbsent(member)) {
             return JobAdvice.WITHOUT_SPRING;
@@ -268,7 +268,7 @@ public final class PathFixes {
         } else if (isPart(route)) {
             return wholeCallback(route).map(this::annotate).orElseGet(() -> jobs.moveOneUnit(member));
         }
-        JobMethods methods = new JobMethods(graph);
+        FencedJobMethods methods = new FencedJobMethods(graph);
         if (methods.isLifecycleCallback(member)) {
             return route.start() == Start.SHUTDOWN
                     ? "Move the write into a @FencedJob method."
@@ -292,10 +292,10 @@ public final class PathFixes {
     }
 
     /** Returns the method of another bean that does all the work of a scheduled callback, as in {@code bean::run}. */
-    private Optional<Member> wholeCallback(Route route) {
-        Step first = route.first();
+    private Optional<Member> wholeCallback(ReportedPath route) {
+        PathStep first = route.first();
         if (route.start() != Start.SCHEDULED
-                || !(first.next() instanceof Step.Call next)
+                || !(first.next() instanceof PathStep.Call next)
                 || !(first.at() instanceof Expression.Call call)) {
             return Optional.empty();
         }
@@ -307,21 +307,21 @@ public final class PathFixes {
                                 .filter(each -> closure.span().contains(each.span()))
                                 .allMatch(each -> call.span().contains(each.span())))
                         .isPresent();
-        JobMethods methods = new JobMethods(graph);
+        FencedJobMethods methods = new FencedJobMethods(graph);
         return Optional.of(next.callee())
                 .filter(callee -> isAll
                         && callee.hasBody()
                         && body.targets(call).contains(callee)
                         && methods.canBeProxied(callee)
                         && Components.of(graph).mayIntercept(callee)
-                        && Proxies.of(graph)
+                        && ProxyTracer.of(graph)
                                 .withoutProxy(first.member(), body.receiver(call))
                                 .isEmpty());
     }
 
     /** Whether the job is a loop or a callback within its method, or begins in a constructor. */
-    private boolean isPart(Route route) {
-        Step first = route.first();
+    private boolean isPart(ReportedPath route) {
+        PathStep first = route.first();
         boolean isCallback = first.start().isPresent() && JobCode.covers(graph, first.member(), first.at());
         return !route.foreign() && (isCallback || first.member().isConstructor());
     }

@@ -7,11 +7,11 @@ import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.paths.Pools;
+import dev.fencing.code.paths.PathStep;
+import dev.fencing.code.paths.PoolTracer;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Cover;
-import dev.fencing.code.paths.Route;
-import dev.fencing.code.paths.Step;
+import dev.fencing.code.paths.ReportedPath;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
@@ -35,7 +35,7 @@ public record PathMessages(CallGraph graph) {
      * @param subject the beginning of the sentence, such as "This call writes"
      * @param entryPoints how many methods begin the paths that the finding stands for
      */
-    public String message(Route route, List<Step> chain, String subject, long entryPoints) {
+    public String message(ReportedPath route, List<PathStep> chain, String subject, long entryPoints) {
         Reach reach = route.step().reach();
         return subject + " the fenced table " + reach.table().name() + " " + problem(route, chain) + calls(chain) + "."
                 + (route.start() == Start.JOB || route.start() == Start.ESCAPED || route.lacksLease()
@@ -79,7 +79,7 @@ public record PathMessages(CallGraph graph) {
     }
 
     /** Returns the last step of a chain that leaves the thread, other than to start a job. */
-    Optional<Step> handOff(List<Step> chain) {
+    Optional<PathStep> handOff(List<PathStep> chain) {
         Placements placements = Placements.of(graph);
         return chain.stream()
                 .filter(step ->
@@ -93,18 +93,18 @@ public record PathMessages(CallGraph graph) {
         return placements.of(member).stream().anyMatch(place -> placements.leavesThread(member, place));
     }
 
-    boolean isOnOtherPool(List<Step> chain) {
+    boolean isOnOtherPool(List<PathStep> chain) {
         return chain.stream()
-                .anyMatch(step -> step.next() instanceof Step.Call call
+                .anyMatch(step -> step.next() instanceof PathStep.Call call
                         ? call.callee().method().body().isEmpty()
-                                && !Pools.of(graph).isOfJob(step.member(), step.at())
+                                && !PoolTracer.of(graph).isOfJob(step.member(), step.at())
                         : step.own()
                                 .filter(own -> !own.reach().onJobConnection())
                                 .isPresent());
     }
 
-    private Stream<Placements.Placement> places(Step step) {
-        return step.next() instanceof Step.Call call
+    private Stream<Placements.Placement> places(PathStep step) {
+        return step.next() instanceof PathStep.Call call
                 ? Links.of(graph).from(step.member()).stream()
                         .filter(link -> link.callee().equals(call.callee())
                                 && link.call().span().equals(step.at().span()))
@@ -113,7 +113,7 @@ public record PathMessages(CallGraph graph) {
     }
 
     /** Names the call that leaves the thread, such as {@code pool.execute() in Sweep.run}. */
-    private String describe(Step step) {
+    private String describe(PathStep step) {
         Member member = step.member();
         if (isAsynchronous(member)) {
             return " The thread changes at the asynchronous " + name(member) + ".";
@@ -139,7 +139,7 @@ public record PathMessages(CallGraph graph) {
                 : (receiver.isEmpty() ? "" : receiver + ".") + KotlinLibrary.sourceName(call.name()) + "()";
     }
 
-    public static String calls(List<Step> chain) {
+    public static String calls(List<PathStep> chain) {
         List<String> names = chain.stream().map(step -> name(step.member())).toList();
         int kept = LONGEST_CHAIN / 2;
         return names.size() < 2
@@ -152,7 +152,7 @@ public record PathMessages(CallGraph graph) {
                                         + String.join(" -> ", names.subList(names.size() - kept, names.size())));
     }
 
-    private String problem(Route route, List<Step> chain) {
+    private String problem(ReportedPath route, List<PathStep> chain) {
         Reach reach = route.step().reach();
         String a = (route.start() == Start.EVENT ? "an " : "a ")
                 + kind(route.start())

@@ -5,9 +5,9 @@ import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
+import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Cover;
-import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -53,7 +53,7 @@ public final class WriterAdvice {
      * @param chain the steps from the entry point to the write
      * @param reported the position in the chain of the step that has the finding
      */
-    String declare(List<Step> chain, int reported, boolean background) {
+    String declare(List<PathStep> chain, int reported, boolean background) {
         Reach reach = chain.get(reported).reach();
         // The method of the finding is best, then those that call it, and then those that it calls.
         List<Member> candidates = IntStream.concat(
@@ -91,12 +91,12 @@ public final class WriterAdvice {
     }
 
     /** Whether the table depends on a type argument, so that the method serves other tables too. */
-    public static boolean isGeneric(Step step) {
+    public static boolean isGeneric(PathStep step) {
         return step.reach().open().filter(open -> !open.variable().isEmpty()).isPresent();
     }
 
     /** A call that an object makes on itself passes no proxy. */
-    private boolean isEntered(List<Step> chain, int position) {
+    private boolean isEntered(List<PathStep> chain, int position) {
         return position == 0
                 || !beans.areUsed()
                 || !(chain.get(position - 1).at() instanceof Expression.Call call)

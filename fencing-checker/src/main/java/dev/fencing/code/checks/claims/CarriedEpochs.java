@@ -2,7 +2,7 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.carriers.Fences;
+import dev.fencing.code.carriers.FenceQuestions;
 import dev.fencing.code.carriers.ForeignFlow;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.dataflow.EpochResults;
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
  * it. A carrier does not change where an epoch came from, so the rule of {@link PresentedEpochs} applies at its other
  * end. A search that runs out of steps yields an unknown epoch, and never the claim's.
  */
-public final class CarriedEpochs implements Fences {
+public final class CarriedEpochs implements FenceQuestions {
 
     private record Assumption(TypedBody body, Span foreign) {}
 

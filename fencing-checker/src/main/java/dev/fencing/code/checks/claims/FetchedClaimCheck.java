@@ -1,6 +1,6 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.carriers.Fences;
+import dev.fencing.code.carriers.FenceQuestions;
 import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.library.Libraries;
@@ -45,7 +45,7 @@ public final class FetchedClaimCheck {
     private final Optional<FetchedClaims> fetched;
     private final Predicate<Callee> writesData;
 
-    private FetchedClaimCheck(DeclaredSql declared, MethodSummaries summaries, Fences fences) {
+    private FetchedClaimCheck(DeclaredSql declared, MethodSummaries summaries, FenceQuestions fences) {
         this.module = declared.module();
         this.declared = declared;
         this.summaries = summaries;
@@ -54,7 +54,7 @@ public final class FetchedClaimCheck {
                 EpochTypes.of(module).areInUse() ? Optional.of(new FetchedClaims(module, fences)) : Optional.empty();
     }
 
-    public static FetchedClaimCheck of(DeclaredSql declared, MethodSummaries summaries, Fences fences) {
+    public static FetchedClaimCheck of(DeclaredSql declared, MethodSummaries summaries, FenceQuestions fences) {
         return declared.module()
                 .shared(FetchedClaimCheck.class, "", () -> new FetchedClaimCheck(declared, summaries, fences));
     }

@@ -2,7 +2,7 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.carriers.Fences;
+import dev.fencing.code.carriers.FenceQuestions;
 import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.dataflow.EpochObjects;
@@ -39,11 +39,11 @@ final class FetchedClaims {
     private record Found(Member member, Fetch fetch) {}
 
     private final ProgramIndex module;
-    private final Fences fences;
+    private final FenceQuestions fences;
     private final Map<Member, Set<Fetch>> fetches = new HashMap<>();
     private final Deque<Found> pending = new ArrayDeque<>();
 
-    FetchedClaims(ProgramIndex module, Fences fences) {
+    FetchedClaims(ProgramIndex module, FenceQuestions fences) {
         this.module = module;
         this.fences = fences;
         SharedClaims shared = new SharedClaims(module);

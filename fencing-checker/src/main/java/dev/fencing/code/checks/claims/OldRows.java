@@ -7,7 +7,7 @@ import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.orm.PersistenceContexts;
+import dev.fencing.code.models.orm.PersistenceContextCalls;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -123,7 +123,7 @@ final class OldRows {
                                     || read.filter(each -> each.tickets().isEmpty())
                                             .isPresent());
                 }
-                if (PersistenceContexts.isClearedBy(typed, call)) {
+                if (PersistenceContextCalls.isClearedBy(typed, call)) {
                     // The next query loads its entity from the database again.
                     hasOldEntity = false;
                 }

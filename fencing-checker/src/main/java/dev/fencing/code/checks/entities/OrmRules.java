@@ -5,8 +5,8 @@ import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Contexts.Context;
 import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.models.mapping.Entities.Entity;
@@ -127,7 +127,7 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
         Member member = write.member();
         return member.method().isPrivate()
                 || roles.fencedWrite(member).isPresent()
-                || new JobMethods(orm.graph()).isJob(member)
+                || new FencedJobMethods(orm.graph()).isJob(member)
                 || Placements.of(orm.graph()).of(member, write.at()).contains(Placements.Placement.FENCED);
     }
 

@@ -4,9 +4,9 @@ import dev.fencing.code.checks.entities.OrmRules.Fault;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.UnexplainedCalls;
-import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.tree.Span;
@@ -84,7 +84,7 @@ public record OrmWrites(OrmAnalysis orm, FileFindings findings, FileWrites write
         if (fault.isEmpty()) {
             writes.add(
                     member,
-                    new Write(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site))
+                    new PathWrite(at.at(), reach, wording.rule(), wording.subject(), Optional.of(site))
                             .running(wording.statements()));
             return;
         }

@@ -2,9 +2,9 @@ package dev.fencing.code.checks.file;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.paths.Pools;
+import dev.fencing.code.paths.PathWrite;
+import dev.fencing.code.paths.PoolTracer;
 import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.MemberPositions;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -36,7 +36,7 @@ public final class FileWrites {
     private final IdentityHashMap<Expression, Reach> reaches = new IdentityHashMap<>();
     private final Set<Member> indexed = new HashSet<>();
     private final Map<Span, Expression> expressions = new HashMap<>();
-    private final Map<Member, Map<Key, Write>> writes = new HashMap<>();
+    private final Map<Member, Map<Key, PathWrite>> writes = new HashMap<>();
     private final Set<List<Object>> added = new HashSet<>();
 
     public FileWrites(OrmAnalysis orm, SourceFile file) {
@@ -45,7 +45,7 @@ public final class FileWrites {
         this.members = graph.positions(file);
     }
 
-    public List<Write> in(Member member) {
+    public List<PathWrite> in(Member member) {
         return List.copyOf(writes.getOrDefault(member, Map.of()).values());
     }
 
@@ -70,14 +70,14 @@ public final class FileWrites {
                         .chain(write.at())
                         .anyMatch(each ->
                                 each instanceof Expression.Call call && orm.isManaged(graph.body(member), call));
-        return new Reach(table, Pools.of(graph).isOfJob(member, write.at()), managed);
+        return new Reach(table, PoolTracer.of(graph).isOfJob(member, write.at()), managed);
     }
 
     /** Adds a write. All values of one string are one write. */
-    public void add(Member member, Write write) {
+    public void add(Member member, PathWrite write) {
         Key key = new Key(write.at().span(), write.reach().table(), write.subject());
         if (added.add(List.of(key, write.sql()))) {
-            writes.computeIfAbsent(member, any -> new LinkedHashMap<>()).merge(key, write, Write::or);
+            writes.computeIfAbsent(member, any -> new LinkedHashMap<>()).merge(key, write, PathWrite::or);
         } else if (write.sql().isEmpty()) {
             // One call can change several attributes of an entity.
             writes.computeIfAbsent(member, any -> new LinkedHashMap<>())

@@ -3,7 +3,7 @@ package dev.fencing.code.checks.former;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.Invocation;
+import dev.fencing.code.dataflow.EvaluatedBody;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.resolve.EpochTypes;
@@ -119,7 +119,7 @@ public record FormerWrappers(ProgramIndex module) {
                 .map(member -> {
                     EnclosingMember place = body.place().member().equals(Optional.of(member))
                             ? body.place()
-                            : Invocation.of(module, member.in(), member.method())
+                            : EvaluatedBody.of(module, member.in(), member.method())
                                     .body()
                                     .place();
                     return new FormerPlaces(module)
@@ -136,8 +136,8 @@ public record FormerWrappers(ProgramIndex module) {
     /** Returns what a method shows of the statement of a call if no wrapper is followed through a helper. */
     private Optional<StatementDigest> statement(EnclosingMember place, Span call) {
         return place.method()
-                .flatMap(any ->
-                        Budget.separately(() -> Invocation.withoutWrapperHelpers(module, place).body().uses().stream()
+                .flatMap(any -> Budget.separately(
+                        () -> EvaluatedBody.withoutWrapperHelpers(module, place).body().uses().stream()
                                 .filter(use -> use.at().equals(call) && use.is(SqlUse.Trait.BUILT))
                                 .flatMap(new FormerPlaces(module)::digests)
                                 .distinct()

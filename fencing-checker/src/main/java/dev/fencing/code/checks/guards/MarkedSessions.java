@@ -5,12 +5,12 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.KotlinLibrary;
@@ -92,7 +92,7 @@ public final class MarkedSessions implements UnmarkedWriters {
     }
 
     private boolean hasUnmarkedPath(Visit writer, boolean epochIsEnough) {
-        Proxies proxies = Proxies.of(graph);
+        ProxyTracer proxies = ProxyTracer.of(graph);
         Worklist<Visit> pending = Worklist.of(List.of(writer));
         for (Visit next : pending) {
             Member member = next.member();
@@ -124,8 +124,8 @@ public final class MarkedSessions implements UnmarkedWriters {
     private boolean beginsUnmarked(Member member, boolean isAnnotated) {
         boolean isUncalled = Links.of(graph).to(member).isEmpty();
         if (isAnnotated) {
-            return (isUncalled || new JobMethods(graph).isLifecycleCallback(member))
-                    && Proxies.of(graph).ofEntry(member) != Passage.ALWAYS;
+            return (isUncalled || new FencedJobMethods(graph).isLifecycleCallback(member))
+                    && ProxyTracer.of(graph).ofEntry(member) != Passage.ALWAYS;
         }
         return isUncalled
                 || (member.hasBody() && EntryPoints.of(graph).of(member).isPresent());

@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.jobs;
 
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Effects;
+import dev.fencing.code.library.ExternalEffects;
 import dev.fencing.code.models.effects.SentRequests;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
@@ -16,7 +16,7 @@ public final class EffectCalls {
                 || body.targets(call).stream()
                         .filter(target -> !target.hasBody())
                         .flatMap(target -> target.method().annotations().stream())
-                        .anyMatch(annotation -> Effects.declaresRequest(Names.simple(annotation.type())));
+                        .anyMatch(annotation -> ExternalEffects.declaresRequest(Names.simple(annotation.type())));
     }
 
     public static String name(String type, String method) {

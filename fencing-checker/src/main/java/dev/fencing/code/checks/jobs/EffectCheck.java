@@ -1,6 +1,6 @@
 package dev.fencing.code.checks.jobs;
 
-import dev.fencing.code.library.Effects;
+import dev.fencing.code.library.ExternalEffects;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
@@ -43,7 +43,8 @@ public record EffectCheck(MethodState body) {
                                 .filter(each -> Trees.root(whole(each)).equals(each))
                                 .map(this::whole)
                                 .filter(code -> body.effects().stream().noneMatch(code.span()::contains)
-                                        && Trees.chain(code).stream().noneMatch(call -> Effects.isSent(call.name())))
+                                        && Trees.chain(code).stream()
+                                                .noneMatch(call -> ExternalEffects.isSent(call.name())))
                                 .map(code -> new Mention(use.member(), code))));
     }
 
@@ -64,8 +65,8 @@ public record EffectCheck(MethodState body) {
     }
 
     private boolean hasKey(Expression.Call call) {
-        boolean named = Effects.isKey(call.name())
-                || call.arguments().stream().flatMap(this::names).anyMatch(Effects::isKey);
+        boolean named = ExternalEffects.isKey(call.name())
+                || call.arguments().stream().flatMap(this::names).anyMatch(ExternalEffects::isKey);
         return named && call.arguments().stream().noneMatch(this::isNondeterministic);
     }
 
@@ -87,6 +88,6 @@ public record EffectCheck(MethodState body) {
                         use -> argument.span().contains(use.at().span())
                                 ? new Usages(body.module()).definitions(use)
                                 : Stream.empty())
-                .anyMatch(call -> Effects.isNondeterministic(call.name()));
+                .anyMatch(call -> ExternalEffects.isNondeterministic(call.name()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.jobs;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -20,7 +20,7 @@ record JobSettings(ProgramIndex module, Member member, Annotation annotation, Kn
 
     /** Returns the settings of a method that implements a job. */
     static Optional<JobSettings> of(CallGraph graph, Member member) {
-        JobMethods jobs = new JobMethods(graph);
+        FencedJobMethods jobs = new FencedJobMethods(graph);
         return jobs.annotation(member)
                 .filter(any -> member.hasBody() && jobs.canBeProxied(member))
                 .map(annotation -> new JobSettings(

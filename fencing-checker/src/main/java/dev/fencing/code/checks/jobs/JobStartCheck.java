@@ -7,11 +7,11 @@ import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.JobMethods;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobStarts;
 import dev.fencing.code.execution.JobStarts.Opener;
 import dev.fencing.code.execution.JobStarts.Start;
-import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.Transactions;
@@ -44,7 +44,7 @@ public final class JobStartCheck {
     private final OrmAnalysis orm;
     private final Paths paths;
     private final CallGraph graph;
-    private final JobMethods jobs;
+    private final FencedJobMethods jobs;
     private final JobStarts starts;
     private final LostUpdateCheck lostUpdates;
     private final LostWorkCheck lostWork;
@@ -58,7 +58,7 @@ public final class JobStartCheck {
         this.orm = orm;
         this.paths = paths;
         this.graph = orm.graph();
-        this.jobs = new JobMethods(graph);
+        this.jobs = new FencedJobMethods(graph);
         this.starts = new JobStarts(graph);
         this.lostUpdates = new LostUpdateCheck(orm);
         this.lostWork = new LostWorkCheck(graph);
@@ -143,7 +143,7 @@ public final class JobStartCheck {
                                 .filter(each -> graph.module()
                                         .withSupertypes(job.className())
                                         .contains(body.type(each).name()));
-                objects.flatMap(each -> Proxies.of(graph).withoutProxy(body.member(), each).stream())
+                objects.flatMap(each -> ProxyTracer.of(graph).withoutProxy(body.member(), each).stream())
                         .findFirst()
                         .ifPresent(origin -> bypassed(body.member(), call, job, origin, findings));
             }

@@ -11,7 +11,7 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.RowLocks;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.JobThread;
+import dev.fencing.code.execution.JobThreadCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.EntityLocking;
@@ -40,13 +40,13 @@ final class LostUpdateCheck {
 
     private final OrmAnalysis orm;
     private final ProgramIndex module;
-    private final JobThread thread;
+    private final JobThreadCode thread;
     private final NonJobUpdates writers;
 
     LostUpdateCheck(OrmAnalysis orm) {
         this.orm = orm;
         this.module = orm.graph().module();
-        this.thread = new JobThread(orm.graph());
+        this.thread = new JobThreadCode(orm.graph());
         this.writers = new NonJobUpdates(orm.graph(), orm.changes());
     }
 

@@ -14,13 +14,13 @@ import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.Contexts.Context;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Start;
+import dev.fencing.code.paths.PathStep;
+import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.paths.Remedies;
-import dev.fencing.code.paths.Route;
-import dev.fencing.code.paths.Step;
-import dev.fencing.code.paths.Write;
+import dev.fencing.code.paths.ReportedPath;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Allowance;
@@ -63,8 +63,8 @@ public final class PathCheck {
     }
 
     /** The message shows a definite write, and a request, because that is known not to be a job. */
-    private static final Comparator<Route> SHOWN_FIRST = Comparator.comparing(
-                    (Route route) -> route.step().rule() != Rule.UnfencedWrite)
+    private static final Comparator<ReportedPath> SHOWN_FIRST = Comparator.comparing(
+                    (ReportedPath route) -> route.step().rule() != Rule.UnfencedWrite)
             .thenComparing(PathCheck::need)
             .thenComparing(route -> route.isMoved() && route.start() != Start.REQUEST)
             .thenComparing(route -> route.isMoved() && route.start() == Start.ESCAPED)
@@ -105,16 +105,16 @@ public final class PathCheck {
     public List<EntryPoint> check(SourceFile file, FileFindings findings) {
         Set<EntryPoint> entries = new LinkedHashSet<>();
         for (Member member : graph.members(file)) {
-            List<Route> beginning =
+            List<ReportedPath> beginning =
                     paths.steps(member).stream().flatMap(this::beginningAt).toList();
-            List<Route> here = Stream.concat(
+            List<ReportedPath> here = Stream.concat(
                             beginning.stream().filter(route -> route.verdict() != Verdict.ACCEPTED && !isMoved(route)),
                             remedies().stream().flatMap(each -> each.in(member).stream()))
                     .sorted(SHOWN_FIRST)
                     .toList();
             Set<String> allowed = report(member, here, findings);
             beginning.stream()
-                    .sorted(Comparator.comparing(Route::verdict).reversed())
+                    .sorted(Comparator.comparing(ReportedPath::verdict).reversed())
                     .forEach(route -> entries.add(
                             entryPoint(route, route.verdict() != Verdict.ACCEPTED && allowed.contains(table(route)))));
             paths.steps(member).forEach(step -> list(step, findings));
@@ -149,44 +149,45 @@ public final class PathCheck {
         return Optional.ofNullable(remedies);
     }
 
-    private boolean isMoved(Route route) {
+    private boolean isMoved(ReportedPath route) {
         return !route.foreign()
                 && remedies().filter(each -> each.areMoved(route.first())).isPresent();
     }
 
-    private Stream<Route> beginningAt(Step step) {
+    private Stream<ReportedPath> beginningAt(PathStep step) {
         Reach reach = step.reach();
-        Optional<Route> own = paths.start(step).map(start -> new Route(step, start, reach.from(start), false));
+        Optional<ReportedPath> own =
+                paths.start(step).map(start -> new ReportedPath(step, start, reach.from(start), false));
         if (step.start().isPresent()
                 || own.filter(path -> path.start() == Start.JOB).isPresent()) {
             return own.stream();
         }
         // The other module was checked before this one existed, so its paths are judged where they arrive.
-        Stream<Route> foreign = Links.of(graph).to(step.member()).stream()
+        Stream<ReportedPath> foreign = Links.of(graph).to(step.member()).stream()
                 .filter(link -> !contexts.isChecked(link.caller()))
                 .flatMap(link -> contexts.at(link).stream())
                 .filter(Context::foreign)
-                .map(context -> new Route(
+                .map(context -> new ReportedPath(
                         step,
                         context.start(),
                         (context.reason(reach.table()).isPresent() ? reach.covered() : reach).from(context.start()),
                         true))
                 .distinct()
-                .sorted(Comparator.comparing(Route::start));
+                .sorted(Comparator.comparing(ReportedPath::start));
         return Stream.concat(own.stream(), foreign);
     }
 
     /** Adds a finding for each call of a member, and returns the tables whose findings an allowance covers. */
-    private Set<String> report(Member member, List<Route> routes, FileFindings findings) {
+    private Set<String> report(Member member, List<ReportedPath> routes, FileFindings findings) {
         if (routes.isEmpty()) {
             return Set.of();
         }
         List<Allowance> allowances = findings.allowances(member);
-        Predicate<Route> isAllowed = route -> allowances.stream()
+        Predicate<ReportedPath> isAllowed = route -> allowances.stream()
                 .anyMatch(each -> each.covers(route.step().reach().table().name()));
         boolean hasError =
                 routes.stream().anyMatch(isAllowed.negate().and(route -> route.verdict() == Verdict.REJECTED));
-        Map<List<Object>, List<Route>> groups = routes.stream()
+        Map<List<Object>, List<ReportedPath>> groups = routes.stream()
                 // One annotation settles an unknown entry point, however many of its calls write.
                 .filter(route ->
                         route.verdict() == Verdict.REJECTED || route.isMoved() || !hasError || isAllowed.test(route))
@@ -198,18 +199,18 @@ public final class PathCheck {
                         LinkedHashMap::new,
                         Collectors.toList()));
         Set<String> allowed = new HashSet<>();
-        for (List<Route> group : groups.values()) {
-            Route route = group.get(0);
+        for (List<ReportedPath> group : groups.values()) {
+            ReportedPath route = group.get(0);
             Finding finding = finding(group);
             Optional<Allowance> allowance = findings.add(allowances, finding);
             allowance.ifPresent(any -> allowed.add(table(route)));
             Set<Span> listed = new HashSet<>();
-            for (Route rejected : group) {
+            for (ReportedPath rejected : group) {
                 if (rejected.verdict() != Verdict.REJECTED
                         || !listed.add(rejected.step().at().span())) {
                     continue;
                 }
-                Optional<WriteSite> own = rejected.step().own().flatMap(Write::site);
+                Optional<WriteSite> own = rejected.step().own().flatMap(PathWrite::site);
                 WriteSite site = new WriteSite(
                                 table(route),
                                 own.map(WriteSite::kind).orElse("CALL"),
@@ -227,8 +228,8 @@ public final class PathCheck {
     }
 
     /** One claim check settles all changes that a method makes to an entity, so they share a finding. */
-    private Object cause(Route route) {
-        Step step = route.step();
+    private Object cause(ReportedPath route) {
+        PathStep step = route.step();
         return step.own()
                 .filter(write -> write.site()
                                 .filter(site -> site.kind().equals("DIRTY CHECK"))
@@ -238,10 +239,10 @@ public final class PathCheck {
                 .orElse(step.at().span());
     }
 
-    private Finding finding(List<Route> routes) {
-        Route route = routes.get(0);
-        Step step = route.step();
-        Optional<Finding> ofStatement = step.own().flatMap(Write::ofStatement);
+    private Finding finding(List<ReportedPath> routes) {
+        ReportedPath route = routes.get(0);
+        PathStep step = route.step();
+        Optional<Finding> ofStatement = step.own().flatMap(PathWrite::ofStatement);
         if (isOwnTransaction(route)) {
             return ofOwnTransaction(routes);
         } else if (ofStatement.isPresent() && route.start().hasClaim() && !route.foreign()) {
@@ -251,9 +252,9 @@ public final class PathCheck {
         Finding at =
                 PathEvidence.at(step).as(route.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule());
         String subject = step.own()
-                .map(Write::subject)
+                .map(PathWrite::subject)
                 .orElse(step.reach().open().isPresent() ? "This call may write" : "This call writes");
-        Optional<Fault> fault = step.next() instanceof Step.Refused refused
+        Optional<Fault> fault = step.next() instanceof PathStep.Refused refused
                 ? rules.fault(new Mention(step.member(), step.at()), refused.reach())
                 : Optional.empty();
         if (fault.isPresent()) {
@@ -271,14 +272,14 @@ public final class PathCheck {
     }
 
     /** Whether a path is meant to be fenced by a claim check in the application's own transaction. */
-    private boolean isOwnTransaction(Route route) {
-        Step step = route.step();
+    private boolean isOwnTransaction(ReportedPath route) {
+        PathStep step = route.step();
         boolean mayBeWorker = route.start().isBackground()
                 || (route.start() == Start.UNKNOWN
                         && route.verdict() == Verdict.REJECTED
                         && !step.reach().isCovered());
         return !step.reach().table().hasEpochColumn()
-                && !(step.next() instanceof Step.Refused)
+                && !(step.next() instanceof PathStep.Refused)
                 && (step.reach().check() == Reach.Check.UNSEEN
                         || (route.start() != Start.JOB
                                 && route.verdict() == Verdict.REJECTED
@@ -287,11 +288,11 @@ public final class PathCheck {
                         || (mayBeWorker && checked.isOnlyFence()));
     }
 
-    private Finding ofOwnTransaction(List<Route> routes) {
-        Route route = routes.get(0);
-        Step step = route.step();
+    private Finding ofOwnTransaction(List<ReportedPath> routes) {
+        ReportedPath route = routes.get(0);
+        PathStep step = route.step();
         String subject =
-                step.own().map(Write::subject).orElse("This call writes") + " the fenced table " + step.table();
+                step.own().map(PathWrite::subject).orElse("This call writes") + " the fenced table " + step.table();
         String calls = PathMessages.calls(chain(route));
         Finding at = PathEvidence.at(step);
         if (route.verdict() == Verdict.UNKNOWN) {
@@ -315,7 +316,7 @@ public final class PathCheck {
                                 .map(line -> new Interleaving.Step(
                                         "The transaction commits after this.", exit.path(), line))));
         // A statement that is reported for all of its callers has no paths.
-        boolean isForAll = step.own().flatMap(Write::ofStatement).isPresent()
+        boolean isForAll = step.own().flatMap(PathWrite::ofStatement).isPresent()
                 && route.start().hasClaim()
                 && !route.foreign()
                 && !route.isMoved();
@@ -323,8 +324,8 @@ public final class PathCheck {
     }
 
     /** Names each remedy that some of the routes need. */
-    private String fix(List<Route> routes) {
-        Collection<List<Route>> byNeed = routes.stream()
+    private String fix(List<ReportedPath> routes) {
+        Collection<List<ReportedPath>> byNeed = routes.stream()
                 .filter(route -> table(route).equals(table(routes.get(0))))
                 .collect(Collectors.groupingBy(PathCheck::need, LinkedHashMap::new, Collectors.toList()))
                 .values();
@@ -336,7 +337,7 @@ public final class PathCheck {
                 .collect(Collectors.joining(" For the other callers: "));
     }
 
-    private static Need need(Route route) {
+    private static Need need(ReportedPath route) {
         if (!route.isMoved()) {
             return route.verdict() == Verdict.REJECTED
                             && Remedies.NO_JOB.contains(route.start())
@@ -347,20 +348,20 @@ public final class PathCheck {
         return route.lacksLease() ? Need.LEASE : route.start() == Start.JOB ? Need.THREAD : Need.WRITER;
     }
 
-    private List<Step> chain(Route route) {
+    private List<PathStep> chain(ReportedPath route) {
         return Stream.concat(
                         route.steps().stream(),
                         paths.writes(route.step()).get(0).path().stream().skip(1))
                 .toList();
     }
 
-    private static String table(Route route) {
+    private static String table(ReportedPath route) {
         return route.step().table();
     }
 
     /** Lists a write if all of its paths are accepted. A rejected path is listed where it is reported. */
-    private void list(Step step, FileFindings findings) {
-        step.own().flatMap(Write::site).ifPresent(site -> {
+    private void list(PathStep step, FileFindings findings) {
+        step.own().flatMap(PathWrite::site).ifPresent(site -> {
             Set<Context> all = contexts.at(step.member(), step.at());
             Reach reach = step.reach();
             List<String> reasons = all.stream()
@@ -386,8 +387,8 @@ public final class PathCheck {
         });
     }
 
-    private EntryPoint entryPoint(Route path, boolean allowed) {
-        Step step = path.step();
+    private EntryPoint entryPoint(ReportedPath path, boolean allowed) {
+        PathStep step = path.step();
         EntryPoint.Status status = switch (path.verdict()) {
             case ACCEPTED ->
                 path.start() == Start.JOB

@@ -11,12 +11,12 @@ import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.paths.PathStep;
+import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.ReachedWrite;
-import dev.fencing.code.paths.Route;
-import dev.fencing.code.paths.Step;
-import dev.fencing.code.paths.Write;
+import dev.fencing.code.paths.ReportedPath;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Problem;
@@ -46,7 +46,7 @@ final class PathEvidence {
     private final CallGraph graph;
     private final Paths paths;
 
-    private final Map<Step.Key, CodeSummary> writes = new HashMap<>();
+    private final Map<PathStep.Key, CodeSummary> writes = new HashMap<>();
     private final Beginnings beginnings;
 
     PathEvidence(OrmAnalysis orm, Paths paths) {
@@ -57,8 +57,8 @@ final class PathEvidence {
     }
 
     /** The first route is the one that the message shows. */
-    CallPaths of(List<Route> routes) {
-        Map<Step.Key, List<Route>> byStep = routes.stream()
+    CallPaths of(List<ReportedPath> routes) {
+        Map<PathStep.Key, List<ReportedPath>> byStep = routes.stream()
                 .collect(Collectors.groupingBy(route -> route.step().key(), LinkedHashMap::new, Collectors.toList()));
         return new CallPaths(
                 routes.stream().flatMap(this::entries).toList(),
@@ -68,7 +68,7 @@ final class PathEvidence {
                                         .map(place -> new CallPaths.Write(
                                                 write.step().table(),
                                                 place,
-                                                write.step().own().flatMap(Write::sql),
+                                                write.step().own().flatMap(PathWrite::sql),
                                                 places(write.path()),
                                                 places(write.others()),
                                                 indirection(write)))))
@@ -76,9 +76,9 @@ final class PathEvidence {
     }
 
     /** Returns the place of a write, once for each statement that it runs on some routes. */
-    private Stream<Place> summarised(ReachedWrite reached, List<Route> routes) {
-        Step step = reached.step();
-        Write write = step.own().orElseGet(() -> new Write(step.at(), step.reach()));
+    private Stream<Place> summarised(ReachedWrite reached, List<ReportedPath> routes) {
+        PathStep step = reached.step();
+        PathWrite write = step.own().orElseGet(() -> new PathWrite(step.at(), step.reach()));
         CodeSummaries summaries = CodeSummaries.of(graph);
         Stream<CodeSummary> all;
         if (CodeSummaries.hasComputedPart(write)) {
@@ -111,7 +111,7 @@ final class PathEvidence {
                 : all.get(0);
     }
 
-    private String operation(Step step) {
+    private String operation(PathStep step) {
         if (step.own().filter(PathEvidence::isDirtyCheck).isPresent()) {
             return EntityOperations.CHANGE;
         } else if (step.own().filter(own -> own.statements().isEmpty()).isPresent()
@@ -126,24 +126,24 @@ final class PathEvidence {
         return "";
     }
 
-    private static boolean isDirtyCheck(Write write) {
+    private static boolean isDirtyCheck(PathWrite write) {
         return write.site()
                 .filter(site -> site.kind().equals(OrmWrites.DIRTY_CHECK))
                 .isPresent();
     }
 
-    private static Stream<Step> ends(ReachedWrite write) {
+    private static Stream<PathStep> ends(ReachedWrite write) {
         return Stream.concat(Stream.of(write.path().get(write.path().size() - 1)), write.others().stream());
     }
 
     private static Optional<Indirection> indirection(ReachedWrite write) {
-        return Indirection.ofAll(ends(write).map(step -> step.own().flatMap(Write::indirection)));
+        return Indirection.ofAll(ends(write).map(step -> step.own().flatMap(PathWrite::indirection)));
     }
 
     /** Returns a finding at a step, without a message. That of a SQL statement has the statement's range and digest. */
-    static Finding at(Step step) {
+    static Finding at(PathStep step) {
         return step.own()
-                .flatMap(Write::ofStatement)
+                .flatMap(PathWrite::ofStatement)
                 .map(Finding::withoutEdits)
                 .orElseGet(() -> at(step.member(), step.at(), step.table()))
                 .as(step.rule());
@@ -154,18 +154,18 @@ final class PathEvidence {
                 .in(member.in().file());
     }
 
-    private CallPaths.Entry entry(Route route) {
-        Step first = route.first();
+    private CallPaths.Entry entry(ReportedPath route) {
+        PathStep first = route.first();
         Beginning start = route.foreign()
                 ? new Beginning(Origin.UNSEEN, List.of(), List.of(), false)
                 : beginnings.at(new Mention(first.member(), first.at()), route.start());
         // An unknown entry point is shown at only one of its calls.
-        List<Step> others = route.verdict() == Reach.Verdict.UNKNOWN ? paths.steps(first.member()) : List.of();
+        List<PathStep> others = route.verdict() == Reach.Verdict.UNKNOWN ? paths.steps(first.member()) : List.of();
         return new CallPaths.Entry(
                 start.origin(), first.table(), places(route.steps()), places(others), start.jobs(), start.uncalled());
     }
 
-    private Stream<CallPaths.Entry> entries(Route route) {
+    private Stream<CallPaths.Entry> entries(ReportedPath route) {
         List<CallPaths.Entry> above = route.start() == Start.ESCAPED && !route.foreign() ? above(route) : List.of();
         return above.isEmpty()
                         || EntryPoints.of(graph).of(route.first().member()).isPresent()
@@ -174,7 +174,7 @@ final class PathEvidence {
     }
 
     /** A path ends where it leaves its thread, so the entry points that lead there are searched for separately. */
-    private List<CallPaths.Entry> above(Route route) {
+    private List<CallPaths.Entry> above(ReportedPath route) {
         List<Place> below = places(route.steps());
         return beginnings.above(route.first().member()).stream()
                 .map(each -> entry(each, route.first().table(), below))
@@ -200,7 +200,7 @@ final class PathEvidence {
                 start.uncalled());
     }
 
-    private static List<Place> places(List<Step> steps) {
+    private static List<Place> places(List<PathStep> steps) {
         return steps.stream().map(PathEvidence::place).toList();
     }
 
@@ -223,7 +223,7 @@ final class PathEvidence {
         return place(link.caller(), at(link.caller(), link.call(), table));
     }
 
-    private static Place place(Step step) {
+    private static Place place(PathStep step) {
         return place(step.member(), at(step));
     }
 

@@ -4,8 +4,8 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityOrigins;
+import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import java.util.ArrayDeque;
@@ -23,24 +23,24 @@ import java.util.Set;
  */
 final class SavedObjects {
 
-    private record Operand(Step call, int position) {}
+    private record Operand(PathStep call, int position) {}
 
     private final CallGraph graph;
     private final EntityOrigins copies;
     private final Paths paths;
-    private final Step top;
+    private final PathStep top;
 
     /** Only the calls below the step count, because other code may pass other objects to the same helper. */
-    private final Map<Member, List<Step>> callers = new HashMap<>();
+    private final Map<Member, List<PathStep>> callers = new HashMap<>();
 
-    SavedObjects(CallGraph graph, EntityOrigins copies, Paths paths, Step top) {
+    SavedObjects(CallGraph graph, EntityOrigins copies, Paths paths, PathStep top) {
         this.graph = graph;
         this.copies = copies;
         this.paths = paths;
         this.top = top;
     }
 
-    boolean includeNew(Step save) {
+    boolean includeNew(PathStep save) {
         Set<List<Object>> seen = new HashSet<>();
         for (Deque<Operand> pending = new ArrayDeque<>(List.of(new Operand(save, 0))); !pending.isEmpty(); ) {
             Operand next = pending.pop();
@@ -62,12 +62,12 @@ final class SavedObjects {
         return false;
     }
 
-    private List<Step> callers(Member member) {
+    private List<PathStep> callers(Member member) {
         if (callers.isEmpty()) {
-            Set<Step.Call> seen = new HashSet<>();
-            for (Deque<Step> pending = new ArrayDeque<>(List.of(top)); !pending.isEmpty(); ) {
-                Step step = pending.pop();
-                if (step.next() instanceof Step.Call call) {
+            Set<PathStep.Call> seen = new HashSet<>();
+            for (Deque<PathStep> pending = new ArrayDeque<>(List.of(top)); !pending.isEmpty(); ) {
+                PathStep step = pending.pop();
+                if (step.next() instanceof PathStep.Call call) {
                     callers.computeIfAbsent(call.callee(), key -> new ArrayList<>())
                             .add(step);
                     if (seen.add(call)) {

@@ -6,8 +6,8 @@ import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Step;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.Demand;
@@ -34,7 +34,8 @@ public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
     }
 
     private void check(Member member, Expression.Text why, FileFindings findings) {
-        Optional<String> table = paths.steps(member).stream().map(Step::table).findFirst();
+        Optional<String> table =
+                paths.steps(member).stream().map(PathStep::table).findFirst();
         if (table.isPresent() || mayRunSql(graph.body(member))) {
             Problem problem = new Problem(
                     Rule.UnverifiableWrite,

@@ -1,8 +1,8 @@
 package dev.fencing.code.checks.sql;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.JobMethods;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.RecordColumns;
@@ -85,7 +85,7 @@ public record NonJobWriters(ProgramIndex module) {
 
     private Optional<Finding> onJob(Known in, Method method) {
         return annotation(in, method.annotations())
-                .filter(any -> new JobMethods(CallGraph.of(module))
+                .filter(any -> new FencedJobMethods(CallGraph.of(module))
                         .annotation(new Member(in, method))
                         .isPresent())
                 .map(annotation -> new Problem(

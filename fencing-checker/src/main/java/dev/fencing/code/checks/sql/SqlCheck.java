@@ -60,7 +60,7 @@ public record SqlCheck(
         Declarations declarations,
         SqlChecker checker,
         EntityQueries queries,
-        FencedTransactions transactions,
+        FencedTransactionSql transactions,
         SaveCheck saves,
         JobFence jobFence,
         boolean assumesJob) {

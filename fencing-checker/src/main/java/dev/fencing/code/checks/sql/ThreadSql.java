@@ -10,7 +10,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.orm.EntityNames;
 import dev.fencing.code.paths.OpenType;
-import dev.fencing.code.paths.Write;
+import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.paths.WrittenObjects;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -80,7 +80,7 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
                 .ifPresent(at -> table(site)
                         .ifPresent(table -> writes.add(
                                 at.member(),
-                                new Write(
+                                new PathWrite(
                                         at.at(),
                                         writes.reach(at, table).coveredByOwnObject(),
                                         Rule.UnfencedWrite,
@@ -112,7 +112,7 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
         table(site)
                 .ifPresent(table -> writes.add(
                         at.member(),
-                        new Write(
+                        new PathWrite(
                                 at.at(),
                                 writes.reach(at, table).of(open),
                                 alone.map(Finding::rule)

@@ -11,9 +11,9 @@ import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
+import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.Write;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.tree.Expression;
@@ -64,7 +64,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private final Prover prover;
     private final TransactionModel model;
     private final boolean isNeeded;
-    private final Function<Member, List<Write>> writes;
+    private final Function<Member, List<PathWrite>> writes;
     private final Predicate<Member> reachesWrite;
     private final Map<Member, WriteProof> proofs = new HashMap<>();
     private final Map<Member, CallOperands> operands = new HashMap<>();
@@ -79,7 +79,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     public CheckedWrites(
             Prover prover,
             Declarations declarations,
-            Function<Member, List<Write>> writes,
+            Function<Member, List<PathWrite>> writes,
             Predicate<Member> reachesWrite,
             Supplier<Stream<Member>> compiled) {
         this.compiled = compiled;

@@ -11,7 +11,7 @@ import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Mark;
 import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.commit.state.State;
-import dev.fencing.code.paths.Pools;
+import dev.fencing.code.paths.PoolTracer;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -119,7 +119,7 @@ final class HeldLockProof implements SiteGoal {
         if (execution.connection().kind() == ConnectionId.Kind.THREAD) {
             frame.syntax().calls().stream()
                     .filter(call -> call.span().equals(execution.at()))
-                    .forEach(call -> pools.add(Pools.of(model.graph()).otherPool(frame.member(), call)));
+                    .forEach(call -> pools.add(PoolTracer.of(model.graph()).otherPool(frame.member(), call)));
         }
     }
 

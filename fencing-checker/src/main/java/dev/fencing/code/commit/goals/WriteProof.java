@@ -18,7 +18,7 @@ import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.paths.Write;
+import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
@@ -65,10 +65,10 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
     boolean isComplete;
 
     private final TransactionModel model;
-    private final Function<Member, List<Write>> writes;
+    private final Function<Member, List<PathWrite>> writes;
     private final Predicate<Member> reachesWrite;
 
-    WriteProof(TransactionModel model, Function<Member, List<Write>> writes, Predicate<Member> reachesWrite) {
+    WriteProof(TransactionModel model, Function<Member, List<PathWrite>> writes, Predicate<Member> reachesWrite) {
         this.model = model;
         this.writes = writes;
         this.reachesWrite = reachesWrite;
@@ -103,8 +103,8 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
                 : body.syntax().consumer(write).map(Expression::span).orElse(write.span());
     }
 
-    List<Site> sites(Span root, Member member, Predicate<Write> wanted) {
-        return (reachesWrite.test(member) ? writes.apply(member) : List.<Write>of())
+    List<Site> sites(Span root, Member member, Predicate<PathWrite> wanted) {
+        return (reachesWrite.test(member) ? writes.apply(member) : List.<PathWrite>of())
                 .stream()
                         .filter(write -> !write.reach().table().hasEpochColumn() && wanted.test(write))
                         .map(write -> new Site(

@@ -63,7 +63,7 @@ final class Interpreter {
     final DatabaseCalls database = new DatabaseCalls(this);
     final Handles handles = new Handles(this);
     final ConnectionCalls connections = new ConnectionCalls(this);
-    final Failures failures = new Failures(this);
+    final PossibleExceptions failures = new PossibleExceptions(this);
     final Boundaries boundaries = new Boundaries(this);
     final TransactionEnds ends = new TransactionEnds(this);
     final DetachedCode detached = new DetachedCode(this);

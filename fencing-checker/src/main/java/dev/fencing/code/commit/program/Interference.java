@@ -5,7 +5,7 @@ import dev.fencing.code.commit.spring.ProxyAdvice;
 import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.models.orm.PersistenceContexts;
+import dev.fencing.code.models.orm.PersistenceContextCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
@@ -86,8 +86,8 @@ record Interference(TransactionModel model) {
 
     /** That decides whether the changes of the caller's entities are written. */
     private static boolean changesPersistenceContext(TypedBody body, Expression.Call call) {
-        return PersistenceContexts.isFlushedBy(body, call)
-                || PersistenceContexts.isClearedBy(body, call)
+        return PersistenceContextCalls.isFlushedBy(body, call)
+                || PersistenceContextCalls.isClearedBy(body, call)
                 || EntityLocking.reloads(call.name());
     }
 

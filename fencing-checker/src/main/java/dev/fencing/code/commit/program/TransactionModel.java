@@ -46,7 +46,7 @@ public final class TransactionModel {
     private final ClaimTypes types;
     private final KeyFields keyFields;
     private final Buffers buffers;
-    private final Effects effects;
+    private final MethodEffects effects;
     private final JobLoads jobLoads = new JobLoads(this);
     private final KotlinExceptions kotlin = new KotlinExceptions(this);
 
@@ -67,7 +67,7 @@ public final class TransactionModel {
         this.types = new ClaimTypes(graph.module());
         this.keyFields = new KeyFields(this);
         this.buffers = new Buffers(this);
-        this.effects = new Effects(this, reachesJavaCheck);
+        this.effects = new MethodEffects(this, reachesJavaCheck);
     }
 
     public CallGraph graph() {
@@ -94,7 +94,7 @@ public final class TransactionModel {
         return buffers;
     }
 
-    public Effects effects() {
+    public MethodEffects effects() {
         return effects;
     }
 

@@ -13,7 +13,7 @@ import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.orm.PersistenceContexts;
+import dev.fencing.code.models.orm.PersistenceContextCalls;
 import dev.fencing.code.tree.Span;
 import dev.fencing.table.TableName;
 import java.util.EnumMap;
@@ -133,9 +133,10 @@ public final class LoadedJobs {
         }
         ConnectionId context = call.frame().scope().context();
         Mark unflushed = new Mark.Unflushed(context);
-        State state =
-                PersistenceContexts.isFlushedBy(call.body(), call.call()) ? before.unmarked(unflushed::equals) : before;
-        boolean clears = PersistenceContexts.isClearedBy(call.body(), call.call())
+        State state = PersistenceContextCalls.isFlushedBy(call.body(), call.call())
+                ? before.unmarked(unflushed::equals)
+                : before;
+        boolean clears = PersistenceContextCalls.isClearedBy(call.body(), call.call())
                 || call.name().equals("setReadOnly");
         boolean isOfOtherEntity = ManagedEntities.isSession(call.owner())
                 && call.call().arguments().stream()
@@ -157,7 +158,7 @@ public final class LoadedJobs {
                 }
             }
         }
-        return PersistenceContexts.isEmptiedBy(call.body(), call.call())
+        return PersistenceContextCalls.isEmptiedBy(call.body(), call.call())
                 ? state.unmarked(mark -> mark instanceof Mark.Loaded loaded
                         && (loaded.connection().equals(context)
                                 || (loaded.connection().equals(SHARED) && context.equals(ConnectionId.THREAD))))

@@ -6,7 +6,7 @@ import dev.fencing.code.commit.Gap;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.KotlinLibrary;
@@ -76,7 +76,7 @@ final class ProxyReader {
     ProxyAdvice read(Aspects aspects) {
         boolean mayBeBean = Components.of(graph).contains(method.className())
                 || !aspects.exist()
-                || !Proxies.of(graph).isCreatedByHand(method.className());
+                || !ProxyTracer.of(graph).isCreatedByHand(method.className());
         List<Aspects.Advice> advice =
                 mayBeBean ? aspects.around(method, classes, simpleNames().toList()) : List.of();
         boolean isInterceptedInside = !advice.isEmpty() || (aspects.exist() && hasOwnAnnotation());

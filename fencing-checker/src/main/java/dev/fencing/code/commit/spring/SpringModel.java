@@ -3,7 +3,7 @@ package dev.fencing.code.commit.spring;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.execution.Passage;
-import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ public final class SpringModel {
         return graph.module().shared(AfterCommit.class, "", () -> new AfterCommit(graph, this));
     }
 
-    public Proxies proxies() {
-        return Proxies.of(graph);
+    public ProxyTracer proxies() {
+        return ProxyTracer.of(graph);
     }
 }

@@ -4,7 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.execution.Proxies;
+import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.TemplateSettings;
 import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.DataSources;
@@ -14,7 +14,7 @@ import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.paths.Pools;
+import dev.fencing.code.paths.PoolTracer;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -104,7 +104,7 @@ public final class Wiring {
 
     /** Spring can inject a lambda only if a bean method returns one. */
     private boolean mayBeLambda(TypedBody body, Expression.Call call, String type) {
-        boolean isComponent = Proxies.of(graph).isOnInjectedBean(body.member(), call)
+        boolean isComponent = ProxyTracer.of(graph).isOnInjectedBean(body.member(), call)
                 && beans.stream().noneMatch(each -> module.isSubtype(module.resultOf(each), type));
         return !isComponent && !Lambdas.of(module).implementing(type).isEmpty();
     }
@@ -114,7 +114,7 @@ public final class Wiring {
         return ask("joins " + trusted, member, call, () -> {
             TypedBody body = graph.body(member);
             Expression receiver = body.receiver(call);
-            Optional<List<Mention>> origins = Pools.of(graph).origins(new Mention(member, receiver));
+            Optional<List<Mention>> origins = PoolTracer.of(graph).origins(new Mention(member, receiver));
             List<Mention> known = origins.orElseGet(() -> body.syntax()
                     .chain(receiver)
                     .map(each -> new Mention(member, each))
@@ -169,7 +169,7 @@ public final class Wiring {
     }
 
     public boolean isOwnPool(Member member, Expression value) {
-        return Pools.of(graph)
+        return PoolTracer.of(graph)
                 .origins(new Mention(member, value))
                 .filter(this::isUnwrapped)
                 .isPresent();

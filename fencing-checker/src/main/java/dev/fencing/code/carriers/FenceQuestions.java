@@ -1,0 +1,25 @@
+package dev.fencing.code.carriers;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
+import java.util.List;
+
+/** What a search asks the value analysis about the code that its object reaches. */
+public interface FenceQuestions {
+
+    /**
+     * What a member does with a foreign object.
+     *
+     * @param presented where it presents the epoch
+     * @param derived the expressions that have the same epoch, such as copies of the object
+     */
+    record Use(List<Span> presented, List<Expression> derived) {}
+
+    /** Evaluates a member on the assumption that one of its expressions is foreign. */
+    Use given(TypedBody body, Span expression);
+
+    /** Whether a method presents the epoch of an argument, or of its receiver. */
+    boolean presents(Callee callee, int position);
+}

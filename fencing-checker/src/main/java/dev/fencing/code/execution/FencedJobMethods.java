@@ -1,0 +1,55 @@
+package dev.fencing.code.execution;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Trees;
+import java.util.Optional;
+
+/** Finds the {@code @FencedJob} methods. */
+public record FencedJobMethods(CallGraph graph) {
+
+    /** Returns the annotation of a method, or of one that it overrides. */
+    public Optional<Annotation> annotation(Member member) {
+        return own(member)
+                .or(() -> graph.overridden(member)
+                        .flatMap(each -> own(each).stream())
+                        .findFirst());
+    }
+
+    /** Whether the method runs in a fenced transaction of its own when it is called through a proxy. */
+    public boolean isJob(Member member) {
+        return annotation(member).isPresent() && canBeProxied(member);
+    }
+
+    /**
+     * A final implementation can still have the proxy of its interface. Without one, the application does not start.
+     */
+    public boolean canBeProxied(Member member) {
+        return !isLifecycleCallback(member)
+                && !SpringPresence.of(graph).isAbsent(member)
+                && (!member.method().isFinal()
+                        || Trees.hasAnnotation(member.method().annotations(), "Override")
+                        || graph.overridden(member).findAny().isPresent());
+    }
+
+    /** Whether a job begins no transaction of its own, because it has {@code transactions = EACH}. */
+    public boolean keepsTransactions(Member member) {
+        return annotation(member)
+                .filter(job -> Attribute.constants(job, "transactions").contains("EACH"))
+                .isPresent();
+    }
+
+    /** Whether Spring calls the method on the bean itself, when it creates or destroys the bean. */
+    public boolean isLifecycleCallback(Member member) {
+        return graph.methodAnnotations(member).anyMatch(ThreadTransactions::isLifecycleCallback);
+    }
+
+    private Optional<Annotation> own(Member member) {
+        return member.method().annotations().isEmpty()
+                ? Optional.empty()
+                : graph.module().names(member.in().file()).ours(member.method().annotations(), "FencedJob");
+    }
+}

@@ -1,0 +1,41 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+
+/** Recognises the calls that empty JPA's persistence context. */
+public final class PersistenceContextCalls {
+
+    private PersistenceContextCalls() {}
+
+    /** Whether a call may detach entities, so that their changes are lost and the next query loads them again. */
+    public static boolean isClearedBy(TypedBody body, Expression.Call call) {
+        return (ManagedEntities.isSession(body.owner(call)) && ManagedEntities.detaches(call.name()))
+                || body.targets(call).stream()
+                        .flatMap(each -> each.method().annotations().stream())
+                        .anyMatch(each -> each.value("clearAutomatically")
+                                .filter(value -> !Trees.isLiteral(value, "false"))
+                                .isPresent());
+    }
+
+    /** Whether it certainly detaches all of them. */
+    public static boolean isEmptiedBy(TypedBody body, Expression.Call call) {
+        return (ManagedEntities.isSession(body.owner(call)) && call.name().equals("clear"))
+                || isSet(body, call, "clearAutomatically");
+    }
+
+    /** Whether a call of a repository or session sends the pending changes first. */
+    public static boolean isFlushedBy(TypedBody body, Expression.Call call) {
+        return call.name().matches("flush|save(All)?AndFlush") || isSet(body, call, "flushAutomatically");
+    }
+
+    private static boolean isSet(TypedBody body, Expression.Call call, String setting) {
+        return body.targets(call).stream()
+                .flatMap(each -> each.method().annotations().stream())
+                .anyMatch(each -> each.value(setting)
+                        .filter(value -> Trees.isLiteral(value, "true"))
+                        .isPresent());
+    }
+}

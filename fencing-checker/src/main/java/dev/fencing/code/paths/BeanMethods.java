@@ -1,0 +1,128 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the {@code @Bean} methods whose result Spring injects. Each method here returns the expressions that create the
+ * bean, or nothing if the bean is, or may be on, a pool other than the application's own.
+ */
+final class BeanMethods {
+
+    private final CallGraph graph;
+    private final List<Member> declared;
+
+    BeanMethods(CallGraph graph) {
+        this.graph = graph;
+        this.declared = graph.inFilesWith("Bean")
+                .filter(each -> Names.hasAnnotation(each.method().annotations(), ThreadTransactions::declaresBean))
+                .toList();
+    }
+
+    /** Traces what Spring injects into a field or parameter. */
+    Optional<Stream<Mention>> injected(Known in, String type, String name, List<Annotation> annotations) {
+        Optional<String> qualifier = qualifier(in, annotations);
+        if (qualifier.isPresent()) {
+            return named(qualifier.get());
+        }
+        List<Member> candidates = declared.stream()
+                .filter(each -> graph.module().runTogether(in, each.in()))
+                .filter(each -> Names.simple(each.method().result()).equals(Names.simple(type))
+                        || (DataSources.isPool(type) && isPool(each)))
+                .toList();
+        List<Member> primary = candidates.stream().filter(this::isPrimary).toList();
+        List<Member> byName =
+                candidates.stream().filter(each -> hasName(each, name)).toList();
+        boolean nameFirst = !byName.isEmpty()
+                && (primary.isEmpty() || Names.hasAnnotation(annotations, DataSources::injectsByName));
+        return results(nameFirst ? byName : primary.isEmpty() ? candidates : primary);
+    }
+
+    /** Whether a field or parameter of a fitting type may get a bean, because it names no other one. */
+    boolean mayInject(Member bean, Known in, String name, List<Annotation> annotations) {
+        return graph.module().runTogether(in, bean.in())
+                && qualifier(in, annotations)
+                        .map(each -> hasName(bean, each))
+                        .orElseGet(() -> hasName(bean, name)
+                                || isPrimary(bean)
+                                || (!Names.isTextType(bean.method().result())
+                                        && declared.stream()
+                                                .noneMatch(each -> hasName(each, name)
+                                                        && each.method()
+                                                                .result()
+                                                                .equals(bean.method()
+                                                                        .result()))));
+    }
+
+    Optional<String> qualifier(Known in, List<Annotation> annotations) {
+        return annotations.stream()
+                .flatMap(each -> DataSources.qualifier(Names.simple(each.type())).stream()
+                        .map(element -> graph.module().string(each, element, in)))
+                .filter(each -> !each.isEmpty())
+                .findFirst();
+    }
+
+    /** Traces the bean of a name. One that the sources do not declare is on another pool, unless Boot creates it. */
+    Optional<Stream<Mention>> named(String name) {
+        List<Member> found =
+                declared.stream().filter(each -> hasName(each, name)).toList();
+        return found.isEmpty() && !DataSources.isDefaultBean(name) ? Optional.empty() : results(found);
+    }
+
+    boolean isDeclared(String name) {
+        return declared.stream().anyMatch(each -> hasName(each, name));
+    }
+
+    /** Traces the results of methods, which need not declare beans. */
+    Optional<Stream<Mention>> results(List<Member> methods) {
+        List<Member> pools = declared.stream().filter(BeanMethods::isPool).toList();
+        boolean other = methods.stream()
+                .filter(pools::contains)
+                .anyMatch(pool -> hasRival(pool, pools) && !isPrimary(pool) && !hasDefaultName(pool));
+        return other
+                ? Optional.empty()
+                : Optional.of(
+                        methods.stream().filter(each -> !pools.contains(each)).flatMap(graph::results));
+    }
+
+    private boolean hasRival(Member pool, List<Member> pools) {
+        return pools.stream()
+                .anyMatch(other -> !other.equals(pool) && graph.module().runTogether(pool.in(), other.in()));
+    }
+
+    private static boolean isPool(Member bean) {
+        return DataSources.isPool(bean.method().result());
+    }
+
+    private boolean isPrimary(Member bean) {
+        return Names.hasAnnotation(bean.method().annotations(), DataSources::isPrimary);
+    }
+
+    private boolean hasName(Member bean, String name) {
+        return names(bean).anyMatch(name::equals);
+    }
+
+    private boolean hasDefaultName(Member bean) {
+        return names(bean).anyMatch(DataSources::isDefaultBean);
+    }
+
+    private Stream<String> names(Member bean) {
+        return Stream.concat(
+                Stream.of(bean.method().name()),
+                bean.method().annotations().stream()
+                        .filter(each -> ThreadTransactions.declaresBean(Names.simple(each.type()))
+                                || DataSources.qualifier(Names.simple(each.type()))
+                                        .isPresent())
+                        .flatMap(each -> Stream.of("value", "name")
+                                .flatMap(element -> graph.module().strings(each, element, bean.in()).stream())));
+    }
+}

@@ -1,0 +1,66 @@
+package dev.fencing.javac;
+
+import com.google.errorprone.ErrorProneFlags;
+import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.table.DeclarationException;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableOptions;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The compiler options that start with {@code -XepOpt:Fencing:}. */
+final class CompilerOptions {
+
+    static final String BASELINE = "Fencing:Baseline";
+    static final String ROOT = "Fencing:Root";
+
+    static final String CHECK_TESTS = "Fencing:CheckTests";
+
+    private static final String OURS = "fencing:";
+    private static final String TABLES = "Fencing:Tables";
+    private static final String CLAIM_TABLES = "Fencing:ClaimTables";
+    private static final String DIALECT = "Fencing:Dialect";
+
+    private CompilerOptions() {}
+
+    /** Whether test code is checked too. */
+    static boolean checksTests(ErrorProneFlags flags) {
+        String value = flags.get(CHECK_TESTS).orElse("false");
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new DeclarationException("-XepOpt:" + CHECK_TESTS + " is " + value + ". Use true or false.");
+        }
+        return value.equals("true");
+    }
+
+    /**
+     * Returns the tables that the options declare.
+     *
+     * @throws DeclarationException if an option is malformed or misspelt; Error Prone itself ignores unknown options
+     */
+    static Declarations declared(ErrorProneFlags flags) {
+        Set<String> unknown = new TreeSet<>(flags.getFlagsMap().keySet());
+        unknown.removeIf(flag -> !flag.toLowerCase(Locale.ROOT).startsWith(OURS));
+        unknown.removeAll(Set.of(TABLES, CLAIM_TABLES, DIALECT, BASELINE, ROOT, CHECK_TESTS));
+        if (!unknown.isEmpty()) {
+            throw new DeclarationException("There is no option -XepOpt:" + String.join(", -XepOpt:", unknown) + ". Use "
+                    + TABLES + ", " + CLAIM_TABLES + ", " + DIALECT + ", " + BASELINE + ", " + ROOT + " or "
+                    + CHECK_TESTS + ".");
+        }
+        return TableOptions.parse(
+                flags.get(TABLES).orElse(""), flags.get(CLAIM_TABLES).orElse(""));
+    }
+
+    /**
+     * Returns the parser for SQL strings. Without the option, it detects the dialect of each string.
+     *
+     * @throws DeclarationException if the option names no dialect
+     */
+    static SqlParser sqlParser(ErrorProneFlags flags) {
+        try {
+            return SqlParser.forDialect(flags.get(DIALECT).orElse("auto"));
+        } catch (IllegalArgumentException unknown) {
+            throw new DeclarationException("The option -XepOpt:" + DIALECT + " is invalid. " + unknown.getMessage());
+        }
+    }
+}
