@@ -3,6 +3,7 @@ package dev.fencing.code.commit.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.code.execution.Passage;
+import dev.fencing.code.library.Propagation;
 import dev.fencing.code.tree.Span;
 import java.util.List;
 import java.util.Optional;
