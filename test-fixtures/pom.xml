@@ -796,14 +796,6 @@
             </build>
         </profile>
         <profile>
-            <!-- Opens the HTML report in Chromium, which must be on the PATH or named by -Dfencing.chromium. -->
-            <id>browser</id>
-            <properties>
-                <test.groups>browser</test.groups>
-                <test.excludedGroups/>
-            </properties>
-        </profile>
-        <profile>
             <!-- Kafka's broker is large, so only this profile downloads it and compiles its test. -->
             <id>brokers</id>
             <dependencies>
@@ -853,7 +845,7 @@
             <!-- Compares the scanner with PostgreSQL's own parser, which needs Node.js: -Ppg-parser; see CONTRIBUTING.md. -->
             <id>pg-parser</id>
             <properties>
-                <test.groups>pg-parser</test.groups>
+                <test.groups>manual</test.groups>
                 <test.excludedGroups/>
                 <!-- The folder of SQL that both read. -->
                 <fencing.sql>${project.basedir}/src/test/resources/cases/sql</fencing.sql>
@@ -942,14 +934,6 @@
                 <!-- The names in docs/maintainers/benchmarks.md. Without one, the benchmarks that need nothing installed run. -->
                 <bench/>
                 <fencing.applications/>
-            </properties>
-        </profile>
-        <profile>
-            <!-- The audits, which fetch the code that they audit: -Paudits -->
-            <id>audits</id>
-            <properties>
-                <test.groups>audits</test.groups>
-                <test.excludedGroups/>
             </properties>
         </profile>
         <profile>

@@ -99,8 +99,8 @@
                             <goals>
                                 <goal>verify</goal>
                             </goals>
-                            <skipInvocation>${invoker.skip}</skipInvocation>
-                            <skipInstallation>${invoker.skip}</skipInstallation>
+                            <skipInvocation>${samples.skip}</skipInvocation>
+                            <skipInstallation>${samples.skip}</skipInstallation>
                         </configuration>
                     </execution>
                 </executions>
@@ -144,7 +144,7 @@
                                         <guides>${project.basedir}/src/guides</guides>
                                     </scriptVariables>
                                     <failIfNoProjects>true</failIfNoProjects>
-                                    <skipInvocation>${invoker.skip}</skipInvocation>
+                                    <skipInvocation>${samples.skip}</skipInvocation>
                                 </configuration>
                             </execution>
                             <execution>
@@ -158,7 +158,7 @@
                                     <cloneProjectsTo>${project.build.directory}/endpoint</cloneProjectsTo>
                                     <cloneClean>true</cloneClean>
                                     <failIfNoProjects>true</failIfNoProjects>
-                                    <skipInvocation>${invoker.skip}</skipInvocation>
+                                    <skipInvocation>${endpoint.skip}</skipInvocation>
                                 </configuration>
                             </execution>
                         </executions>
@@ -167,30 +167,20 @@
             </build>
         </profile>
         <profile>
-            <!-- Builds the Spring sample on Boot 3 instead of Boot 4; see CONTRIBUTING.md. -->
-            <id>boot3</id>
+            <!-- Builds the Spring sample on an older Boot: -Dsample.boot=3 or 3.2; see CONTRIBUTING.md. -->
+            <id>older-boot</id>
+            <activation>
+                <property>
+                    <name>sample.boot</name>
+                </property>
+            </activation>
             <build>
                 <plugins>
                     <plugin>
                         <artifactId>maven-invoker-plugin</artifactId>
                         <configuration>
                             <profiles>
-                                <profile>boot3</profile>
-                            </profiles>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <id>boot3.2</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-invoker-plugin</artifactId>
-                        <configuration>
-                            <profiles>
-                                <profile>boot3.2</profile>
+                                <profile>boot${sample.boot}</profile>
                             </profiles>
                         </configuration>
                     </plugin>

@@ -19,6 +19,8 @@
 
     <properties>
         <maven.install.skip>true</maven.install.skip>
+        <!-- Unlike invoker.test, this selects only among the projects of this module. -->
+        <goals.projects>*</goals.projects>
     </properties>
 
     <dependencies>
@@ -34,16 +36,11 @@
                 <!-- Each folder of src/it is a project that is built with the plugin, using a separate local repository. -->
                 <artifactId>maven-invoker-plugin</artifactId>
                 <configuration>
-                    <!-- The profile "lint" adds the projects that start Maven many times. -->
                     <pomIncludes>
-                        <pomInclude>*/pom.xml</pomInclude>
+                        <pomInclude>${goals.projects}</pomInclude>
                     </pomIncludes>
                     <pomExcludes>
-                        <pomExclude>database/pom.xml</pomExclude>
-                        <pomExclude>modules/pom.xml</pomExclude>
-                        <pomExclude>paths/pom.xml</pomExclude>
-                        <pomExclude>project/pom.xml</pomExclude>
-                        <pomExclude>reactor/pom.xml</pomExclude>
+                        <pomExclude>settings.xml</pomExclude>
                     </pomExcludes>
                     <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
                     <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
@@ -58,8 +55,8 @@
                     <preBuildHookScript>prebuild</preBuildHookScript>
                     <postBuildHookScript>verify</postBuildHookScript>
                     <streamLogsOnFailures>true</streamLogsOnFailures>
-                    <skipInvocation>${invoker.skip}</skipInvocation>
-                    <skipInstallation>${invoker.skip}</skipInstallation>
+                    <skipInvocation>${samples.skip}</skipInvocation>
+                    <skipInstallation>${samples.skip}</skipInstallation>
                 </configuration>
                 <executions>
                     <execution>
@@ -74,23 +71,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <id>lint</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-invoker-plugin</artifactId>
-                        <configuration>
-                            <pomIncludes combine.children="append">
-                                <pomInclude>no-project</pomInclude>
-                            </pomIncludes>
-                            <pomExcludes combine.self="override"/>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

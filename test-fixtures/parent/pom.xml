@@ -98,8 +98,8 @@
         <micronaut-data.version>4.12.0</micronaut-data.version>
 
         <!-- Tests with these tags run in the profile of the same name; see CONTRIBUTING.md. -->
-        <test.optional>servers,gradle,kotlin,audits,${test.outside-ci}</test.optional>
-        <test.outside-ci>long,browser,clusters,brokers,corpus,chaos,bench,pg-parser</test.outside-ci>
+        <test.optional>servers,gradle,kotlin,${test.outside-ci}</test.optional>
+        <test.outside-ci>long,brokers,corpus,manual</test.outside-ci>
 
         <!-- Sample projects must not read .mvn/jvm.config, because its exports would hide a mistake in their own set-up. -->
         <sample.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</sample.jvm>
@@ -110,6 +110,9 @@
         <invoker.skip>${skipTests}</invoker.skip>
         <!-- The test of the published artifacts, in test-fixtures/builds. -->
         <consumer.skip>${invoker.skip}</consumer.skip>
+        <!-- The other sample projects, which the profile "lint" adds. .ci/run selects the endpoint's by its inputs. -->
+        <samples.skip>true</samples.skip>
+        <endpoint.skip>${samples.skip}</endpoint.skip>
     </properties>
 
     <dependencyManagement>
@@ -353,6 +356,9 @@
         <!-- The first three add to the root POM's profiles of the same names. -->
         <profile>
             <id>lint</id>
+            <properties>
+                <samples.skip>${invoker.skip}</samples.skip>
+            </properties>
             <build>
                 <pluginManagement>
                     <plugins>
@@ -413,20 +419,11 @@
             </properties>
         </profile>
         <profile>
-            <!-- Galera and Patroni from the PATH: -Pclusters; see CONTRIBUTING.md. -->
-            <id>clusters</id>
+            <!-- Tests whose programs CI does not install, such as clusters and a browser: -Pmanual; see CONTRIBUTING.md. -->
+            <id>manual</id>
             <properties>
-                <test.groups>clusters</test.groups>
+                <test.groups>manual</test.groups>
                 <test.excludedGroups/>
-            </properties>
-        </profile>
-        <profile>
-            <!-- The long chaos runs: -Pchaos; see docs/maintainers/soundness.md. -->
-            <id>chaos</id>
-            <properties>
-                <test.groups>chaos</test.groups>
-                <test.excludedGroups/>
-                <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
             </properties>
         </profile>
         <profile>

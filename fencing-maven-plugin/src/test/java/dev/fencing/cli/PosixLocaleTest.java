@@ -8,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** In the POSIX locale, the JVM can neither decode nor encode a file name outside ASCII. */
+@Tag("slow")
 final class PosixLocaleTest {
 
     @TempDir

@@ -6,11 +6,13 @@ import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Rule;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class BrokenGuardsTest extends MigratedProject {
 
     private static final String LATER = "db/migration/V3__later.sql";

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The last guards are dropped when their table is no longer declared, and never because its declaration was not read.
  */
+@Tag("slow")
 final class RemovalMigrationTest extends MigratedProject {
 
     private static final String DECLARED = "@dev.fencing.annotations.FencedTable(\"account\") class Account {";

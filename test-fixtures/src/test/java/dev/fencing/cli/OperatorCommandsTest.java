@@ -35,6 +35,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /** The commands with which an operator acts on jobs without a running application. */
 @Timeout(300)
+@Tag("slow")
 final class OperatorCommandsTest {
 
     private static final Duration HOUR = Duration.ofHours(1);

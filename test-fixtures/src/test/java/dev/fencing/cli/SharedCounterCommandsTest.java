@@ -38,6 +38,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /** The commands find the shared counter of a queue, report it if it is behind, and never leave it behind. */
 @Timeout(300)
+@Tag("slow")
 final class SharedCounterCommandsTest {
 
     @AutoClose
@@ -77,7 +78,6 @@ final class SharedCounterCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void theRepairAlsoWorksOnATable() throws Exception {
         try (DatabaseServer mariaDb = MariaDbServer.start();
                 DatabaseServer h2 = H2Server.start()) {

@@ -31,6 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A declared table is found under the name that its migrations give it. */
+@Tag("slow")
 final class RealNamesTest {
 
     @TempDir

@@ -35,6 +35,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /** A write is reported if the guards refuse it, and the printed lines let it pass. */
+@Tag("slow")
 final class RefusedWritesTest {
 
     private static final String TABLES = "wallet:-:TRANSACTION,inventory";

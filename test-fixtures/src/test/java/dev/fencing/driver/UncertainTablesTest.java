@@ -7,12 +7,14 @@ import dev.fencing.rule.Rule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A declaration on a class protects the class's table, or else the check says that it may not. */
+@Tag("slow")
 final class UncertainTablesTest {
 
     @TempDir

@@ -39,10 +39,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Evaluating members on demand finds the same as evaluating all of them. */
+@Tag("slow")
 final class OnDemandTest {
 
     @Test
-    @Tag("slow")
     void everyCaseWithAClaimTable() {
         assertThat(Corpus.java())
                 .filteredOn(OnDemandTest::hasClaimTable)
@@ -51,7 +51,6 @@ final class OnDemandTest {
     }
 
     @Test
-    @Tag("slow")
     void aSampleOfTheOtherCases() {
         List<JavaCase> cases = new ArrayList<>(Corpus.java());
         Collections.shuffle(cases, new Random(Long.getLong("fencing.seed", 1)));

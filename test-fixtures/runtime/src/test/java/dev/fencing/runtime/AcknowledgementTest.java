@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Renewals, completions, failures, retries and releases need the job's current epoch. Only a claim changes it. */
 @SuppressWarnings("deprecation") // Released methods stay tested.
+@Tag("slow")
 class AcknowledgementTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

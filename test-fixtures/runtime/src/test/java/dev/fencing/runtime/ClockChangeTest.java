@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Leases on MariaDB and MySQL keep their length when the session's time zone starts or ends daylight saving time. */
+@Tag("slow")
 class ClockChangeTest {
 
     private static final Duration LEASE = Duration.ofSeconds(30);

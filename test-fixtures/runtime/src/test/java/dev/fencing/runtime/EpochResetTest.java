@@ -8,11 +8,13 @@ import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.store.Claims;
 import java.sql.Connection;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A reset advances the claim counter and the stored epochs together, and lowers none of them. */
+@Tag("slow")
 class EpochResetTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every commit that a job makes through the wrapper checks its claim, and nothing else changes. */
 @Timeout(120)
 @SuppressWarnings("NullAway.Init") // Each test calls start.
+@Tag("slow")
 class FencingDataSourceTest {
     private final List<String> sent = new CopyOnWriteArrayList<>();
     private final AtomicInteger untilBreak = new AtomicInteger(-1);

@@ -11,12 +11,14 @@ import java.util.List;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A flight recording shows claims, renewals, fenced-out writes, lost claims, ended executions and pauses. */
 @Isolated("a recording has the events of every test in the JVM")
+@Tag("slow")
 class FlightRecorderTest {
 
     @Test

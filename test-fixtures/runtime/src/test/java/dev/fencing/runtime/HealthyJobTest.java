@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A job that is running is never taken for a paused one, however long it locks its own row. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class HealthyJobTest {
     private static final Duration LEASE = Duration.ofSeconds(2);
     private static final int POOL_SIZE = 10;

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * It is never applied, and an abort is never reported as fenced out.
  */
 @SuppressWarnings("deprecation") // Released methods stay tested.
+@Tag("slow")
 class IsolationTest {
 
     private static final List<Integer> LEVELS = List.of(

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The DDL in the runtime's jar works with the classes that use its tables, and several queues can share a job table.
  */
+@Tag("slow")
 class JobTablesTest {
 
     @ParameterizedTest

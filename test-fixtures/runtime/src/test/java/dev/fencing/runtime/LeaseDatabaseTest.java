@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A job's connection is fenced unless it is known to lead to another database. Its URL proves nothing. */
 @Timeout(120)
+@Tag("slow")
 class LeaseDatabaseTest {
     private final AtomicInteger hosts = new AtomicInteger();
     private final List<String> sent = new CopyOnWriteArrayList<>();

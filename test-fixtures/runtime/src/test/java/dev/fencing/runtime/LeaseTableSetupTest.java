@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lease table is found or created at startup, with the schemas and URL options that projects use. */
+@Tag("slow")
 class LeaseTableSetupTest {
 
     @ParameterizedTest

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A message has one holder at a time, by its key, however often the queue delivers it. */
+@Tag("slow")
 class MessageClaimsTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
- * In the profile {@code servers}, skips a parameterized test on the databases on which the default build has run it.
+ * In the profile {@code servers}, skips a parameterized test on the databases on which it runs without that profile.
  * Only {@link TestDatabase#MYSQL_DRIVER} leads to another server in that profile.
  */
 public final class OnlyMySql implements InvocationInterceptor {
@@ -21,8 +21,7 @@ public final class OnlyMySql implements InvocationInterceptor {
         List<Object> arguments = call.getArguments();
         boolean onAnotherDatabase = arguments.stream().anyMatch(TestDatabase.class::isInstance)
                 && !arguments.contains(TestDatabase.MYSQL_DRIVER);
-        // The default build leaves out tagged tests.
-        assumeFalse(onAnotherDatabase && context.getTags().isEmpty(), "The default build runs this test.");
+        assumeFalse(onAnotherDatabase, "This test runs without the profile servers.");
         invocation.proceed();
     }
 }

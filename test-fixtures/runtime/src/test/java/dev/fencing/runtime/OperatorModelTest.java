@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Compares seeded sequences of runs and actions with a model in which the three facts of a name are separate fields.
  */
 @Timeout(600)
+@Tag("slow")
 class OperatorModelTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -55,7 +56,6 @@ class OperatorModelTest {
         assertThat(walk(database, 3)).isGreaterThan(5);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void alsoInManySequences(TestDatabase database) throws Exception {

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whichever JDBC call the connection breaks at, the outcome that the caller gets matches what was committed. */
 @Timeout(300)
 @SuppressWarnings("deprecation") // Released methods stay tested.
+@Tag("slow")
 class OutcomeTest {
 
     enum Form {

@@ -10,6 +10,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 
@@ -18,6 +19,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
  * read-modify-writes, idempotent steps, completions and resets. After each step, the real database must match the
  * model, and no epoch may have decreased. It runs with a counter and a row per job, and with a shared counter and row.
  */
+@Tag("slow")
 class ProtocolModelTest {
 
     /** The databases are shared by all tries of the properties, so that their tables are created once. */

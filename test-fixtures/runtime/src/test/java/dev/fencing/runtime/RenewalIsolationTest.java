@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A healthy job keeps its lease even if other jobs exhaust the pool, hold locks or lose their connections. */
 @Timeout(120)
+@Tag("slow")
 class RenewalIsolationTest {
 
     private static final Duration LEASE = Duration.ofSeconds(3);

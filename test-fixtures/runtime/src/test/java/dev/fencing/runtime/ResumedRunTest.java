@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the row keeps of a run while other workers take its name over. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ResumedRunTest {
 
     private static final String EXPIRE = "UPDATE fencing_lease SET lease_expires_at = '2021-01-01 00:00:00'";

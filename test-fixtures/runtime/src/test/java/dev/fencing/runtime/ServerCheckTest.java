@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
 
 /** Servers, roles and driver options under which the fence or a takeover would not work. */
 @SuppressWarnings("deprecation") // Released methods stay tested.
+@Tag("slow")
 class ServerCheckTest {
 
     /** The version texts stand in for the engines, which are not run. */

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rows that several jobs write need epochs from one counter; see docs/epoch-predicate.md. */
+@Tag("slow")
 class SharedCounterTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(120)
 @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("deprecation") // Released methods stay tested.
+@Tag("slow")
 class SnapshotIsolationTest {
 
     private static final Duration LEASE = Duration.ofSeconds(3);

@@ -20,6 +20,7 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The startup check finds the settings that silently break fencing. */
 @Isolated("changes global server settings")
 @ExtendWith(SkippedClasses.class)
+@Tag("slow")
 class StartupCheckTest {
 
     private static final JobTable JOBS = JobTable.of("jobs");

@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A call can wait or stand by for the holder of its name. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class WaitingTest {
 
     private final List<String> ranOn = new CopyOnWriteArrayList<>();
