@@ -4,7 +4,8 @@
  * the checks report, such as a {@code Gap}.
  *
  * <p>A write is fenced if every way on which it commits has a successful check of its own claim, in the same
- * transaction. That rests on these premises. Each needs evidence, and without it the write is reported.
+ * transaction. That rests on these premises. Each needs evidence, and without it the write is reported. Where a class
+ * assumes something instead, as {@code claimcheck.ClaimKeys} does, it says so.
  *
  * <ol>
  *   <li>The statement locks the job's row and compares its epoch: {@code JobRowCheck}, on the SQL that

@@ -43,7 +43,10 @@ public record TransactionalAnnotation(Annotation annotation) {
         return Stream.of(propagations).map(Propagation::name).anyMatch(this::hasConstant);
     }
 
-    /** Whether it names no propagation under which the method can run without a transaction. */
+    /**
+     * Whether it names no propagation under which the method can run without a transaction. One that cannot be read
+     * passes.
+     */
     public boolean opens() {
         return !names(Propagation.SUPPORTS, Propagation.NOT_SUPPORTED, Propagation.NEVER);
     }
@@ -82,6 +85,7 @@ public record TransactionalAnnotation(Annotation annotation) {
                 .isPresent();
     }
 
+    /** Whether the transaction is certainly serializable. */
     public boolean isSerializable() {
         return hasConstant(EntityLocking.SERIALIZABLE);
     }
@@ -108,7 +112,7 @@ public record TransactionalAnnotation(Annotation annotation) {
         return constants("rollbackFor", "rollbackOn").map(type -> module.qualified(type, in));
     }
 
-    /** Returns the parts of class names by which it lists further ones. */
+    /** Returns the patterns in {@code rollbackForClassName}. */
     public List<String> rollbackForNames(ProgramIndex module, Known in) {
         return module.strings(annotation, "rollbackForClassName", in).stream()
                 .filter(name -> !name.isEmpty())

@@ -27,10 +27,10 @@ import java.util.stream.Collectors;
  * jobs.complete(other.id(), job.epoch());   // may find a row that this worker never had
  * }</pre>
  *
- * <p>Beside a counted epoch, a key is accepted if the claim was made with it, or if it comes from the object that has
- * the epoch. Two parameters become a {@link Pairing}, which every caller must show in turn. Two things are assumed:
- * that a fixed name is that of the claimed lock, and that a part of the claim's object is its key unless
- * {@code KeyFields} knows another.
+ * <p>If the table has an epoch rather than a ticket, a key is accepted if the claim was made with it, or if it comes
+ * from the object that has the epoch. Two parameters become a {@link Pairing}, which every caller must show in turn.
+ * Two things are assumed: that a fixed name is that of the claimed lock, and that a part of the claim's object is its
+ * key unless {@code KeyFields} knows another.
  */
 public final class ClaimKeys {
 

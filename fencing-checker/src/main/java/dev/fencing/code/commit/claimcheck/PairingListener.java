@@ -1,6 +1,8 @@
 package dev.fencing.code.commit.claimcheck;
 
-/** Learns what a claim check relies on, and only the callers of the first method can show. */
+/**
+ * Receives the assumption that a key and an epoch belong to one claim. The callers of the first method must prove it.
+ */
 public interface PairingListener {
 
     void assume(ClaimKeys.Pairing pairing);

@@ -42,8 +42,8 @@ import java.util.stream.Stream;
  * jobs.enqueue(followUp);   // commits on both paths
  * }</pre>
  *
- * <p>The successor enqueues that job too, so it runs twice. A path counts as missed only if the result of its check is
- * known. So a test that is not understood gives no finding here, and is left to the rules on results.
+ * <p>The successor enqueues that job too, so it runs twice. An unknown test of the result takes both branches. A check
+ * whose result itself is unknown is left to the rules on results.
  */
 final class MissedChecks implements Goal, MissListener, StatementListener, GapListener {
 

@@ -25,7 +25,7 @@ import java.util.Set;
  * }</pre>
  *
  * <p>A transaction begins only on a connection that is known. A commit counts for all of them, because two objects may
- * stand for one connection. Closing counts as a commit too.
+ * stand for one connection. Closing a known connection counts as a commit of that one.
  */
 record ConnectionCalls(Interpreter run) {
 

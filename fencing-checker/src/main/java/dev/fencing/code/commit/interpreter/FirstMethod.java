@@ -30,8 +30,9 @@ import java.util.stream.Stream;
  * void merge(Job first, Job second, Connection connection)   // two claims, and no known transaction
  * }</pre>
  *
- * <p>Each parameter that can hold a claim gets one of its own, so the check of one never covers another. A transaction
- * that is still open at the end counts as committed, because the caller may commit it.
+ * <p>Each parameter that can hold a claim gets one of its own, so the check of one does not cover another. The
+ * exception is a job's row that is passed with its epoch. A transaction that is still open at the end counts as
+ * committed, because the caller may commit it.
  */
 record FirstMethod(Interpreter run, Member first) {
 

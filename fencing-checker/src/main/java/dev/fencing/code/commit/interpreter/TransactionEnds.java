@@ -17,8 +17,8 @@ import java.util.function.Supplier;
  * }</pre>
  *
  * <p>A stale worker is on a path on which no check of its claim has succeeded. So a write is safe if no such path
- * commits it. Whatever only may commit counts in both ways: its unchecked writes fail, and its locks no longer protect
- * later writes.
+ * commits it. A possible commit has two effects: the unchecked writes fail, and the locks no longer protect later
+ * writes.
  */
 record TransactionEnds(Interpreter run) {
 

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * Job job = jobs.lock(id);   // locks the row, and returns the object with the old epoch
  * }</pre>
  *
- * <p>Keys are not compared, so any earlier load of any job in the same context spoils the lock. Only emptying or ending
- * that context removes the doubt.
+ * <p>Keys are not compared, so any earlier load of any job in the same context spoils the lock, unless that load took a
+ * lock which is still held. Only emptying or ending that context removes the doubt.
  */
 public final class LoadedJobs {
     /** Stands for a context that outlives the transactions of the run. */

@@ -32,13 +32,13 @@ import java.util.stream.Stream;
  * Gives the result of a query on a claim table its {@link LockedRow}.
  *
  * <pre>{@code
- * Job job = jobs.lock(id);   // SELECT … WHERE id = ? FOR UPDATE
- * Job copy = jobs.find(id);  // without a lock, it may be out of date at once
+ * Job job = jobs.lock(id);          // SELECT … WHERE id = ? FOR UPDATE
+ * Job other = jobs.find(otherId);   // without a lock, it may be out of date at once
  * }</pre>
  *
  * <p>A row starts only at a query with one known text and a known form of lock, inside a known transaction. Its values
- * then stay true until that ends. The result of any other query is a plain value: testing it shows nothing, and
- * changing it is reported.
+ * then stay true until that ends. Loading it again by its key gives the same row. The result of any other query is a
+ * plain value: testing it shows nothing, and changing it is reported.
  */
 public final class RowQueries {
     private final RowTracker run;

@@ -58,7 +58,7 @@ import java.util.stream.Stream;
  * Finds the statements that calls send to the database, and the operands that are bound to their parameters.
  *
  * <pre>{@code
- * jdbc.update(strict ? BY_ID_AND_EPOCH : BY_ID, parameters);   // two texts, so it is no claim check
+ * jdbc.update(strict ? BY_ID_AND_EPOCH : BY_ID, parameters);   // no claim check: one text lacks the epoch
  * }</pre>
  *
  * <p>Every possible text is listed. One that cannot be read has an unknown role, which checks nothing and may commit.
