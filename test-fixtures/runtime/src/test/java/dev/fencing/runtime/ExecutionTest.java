@@ -14,14 +14,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A fenced-out write, a refused renewal and a lapsed lease all cancel an execution in the same way, permanently. */
-@Tag("slow")
 class ExecutionTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.SQLException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A missing row cannot reject a write, so the outcome of an upsert or insert also depends on the job's row. */
-@Tag("slow")
 class FencedInsertTest {
 
     @ParameterizedTest

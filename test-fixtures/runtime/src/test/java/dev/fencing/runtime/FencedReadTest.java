@@ -10,14 +10,12 @@ import dev.fencing.runtime.internal.jdbc.Jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** No other write can come between a fenced read and the write that is computed from its result. */
 @SuppressWarnings("deprecation") // Released methods stay tested.
-@Tag("slow")
 class FencedReadTest {
 
     private static final FencedRead LOCK = FencedRead.locking("quantity", JobService.STOCK);

@@ -16,14 +16,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A fenced transaction commits if and only if its claim is current. */
 @SuppressWarnings("deprecation") // Released methods stay tested.
-@Tag("slow")
 class FencedTransactionTest {
 
     @ParameterizedTest

@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The worker that takes a job over (the successor) ends the paused holder's database session, and no other. */
 @Timeout(120)
 @SuppressWarnings("deprecation") // Released methods stay tested.
-@Tag("slow")
 class TakeoverTest {
 
     private static final Duration SHORT = Duration.ofMillis(500);
