@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.code.commit.program.OpenInView;
 import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.resolve.ModuleGraph;
@@ -9,6 +10,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.MappedClass;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Creates a module with a configured SQL dialect, for javac and the plugin. Not part of the supported API. */
 public final class ConfiguredModule {
@@ -32,6 +34,11 @@ public final class ConfiguredModule {
                                 && !type.startsWith("dev.fencing.")
                                 && index.type(type).isEmpty()
                                 && !Libraries.ALL.knows(type));
+    }
+
+    /** Tells a program in which files, given by their paths, {@code spring.jpa.open-in-view} is switched off. */
+    public static void disableOpenInView(ProgramIndex program, Predicate<String> files) {
+        new OpenInView(file -> files.test(file.path())).applyTo(program);
     }
 
     /** Returns what the analyses read, which the released {@link Module} does not show. */

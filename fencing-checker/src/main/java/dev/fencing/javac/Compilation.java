@@ -184,6 +184,9 @@ final class Compilation {
         ProgramIndex program = ConfiguredModule.index(module);
         Naming naming = CompilerNaming.of(program.outside(), paths);
         MappedTables.configure(program, naming.prefixes(), table -> false);
+        if (CompilerOpenInView.isOff(paths)) {
+            ConfiguredModule.disableOpenInView(program, file -> true);
+        }
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
                 .and(CompilerOptions.declared(state.errorProneOptions().getFlags()));

@@ -59,7 +59,7 @@ final class CompilerNaming {
     }
 
     /** Boot also reads the folder {@code config}, whose settings come first. */
-    private static List<Path> settings(SearchPaths paths) throws IOException {
+    static List<Path> settings(SearchPaths paths) throws IOException {
         List<Path> found = new ArrayList<>();
         for (Path output : paths.of(StandardLocation.CLASS_OUTPUT)) {
             for (Path folder : List.of(output.resolve("config"), output)) {

@@ -319,6 +319,11 @@ public final class JavaSources {
         MappedTables.configure(index(), prefixes, isCreated);
     }
 
+    /** Tells the analysis in which files {@code spring.jpa.open-in-view} is switched off. */
+    public void disableOpenInView(Predicate<String> files) {
+        ConfiguredModule.disableOpenInView(index(), files);
+    }
+
     /** Returns the warnings about declarations on classes whose own table is not certain. */
     public List<String> doubts() {
         return MappedTables.doubts(index(), true);

@@ -70,9 +70,19 @@ class Jobs {
         return Optional.of(new Job(id, epoch));
     }
 
-    // expect: none
+    // expect: UnfencedClaim
     @ClaimStatement
     @Transactional
+    public Optional<Job> otherPoolUnderDefaultManager(long id) {
+        if (archive.sql(CLAIM).param(id).update() == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new Job(id, archiveTemplate.queryForObject(READ, Long.class, id)));
+    }
+
+    // expect: none
+    @ClaimStatement
+    @Transactional("archiveManager")
     public Optional<Job> twoClientsOfOneOtherPool(long id) {
         if (archive.sql(CLAIM).param(id).update() == 0) {
             return Optional.empty();

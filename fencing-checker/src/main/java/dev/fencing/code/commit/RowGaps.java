@@ -57,7 +57,14 @@ public final class RowGaps {
         return new Gap(
                 "the job may have been loaded at " + at.describe()
                         + ", before the lock, and a query does not refresh a loaded entity",
-                "Lock the job before anything else loads it or an entity that refers to it, or flush and clear the EntityManager first. By default, all transactions of a web request share their entities.");
+                "Lock the job before anything else loads it or an entity that refers to it, or flush and clear the EntityManager first. Unless spring.jpa.open-in-view is false, all transactions of a web request share their entities.");
+    }
+
+    public static Gap extendedContext(Position at) {
+        return new Gap(
+                "the query at " + at.describe()
+                        + " uses an extended persistence context, which may return the job as an earlier transaction has left it",
+                "Remove type = EXTENDED from @PersistenceContext.");
     }
 
     public static Gap outdated(Position at) {

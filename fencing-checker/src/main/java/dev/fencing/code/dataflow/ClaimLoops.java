@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.state.MethodState;
@@ -46,6 +47,7 @@ record ClaimLoops(MethodState body) {
                 || values.stream().anyMatch(value -> calls(value, Callee::givesEpoch));
         if (claims
                 && Trees.find(iteration, Expression.Name.class)
+                        .filter(name -> !onlyGivesElements(name, at))
                         .noneMatch(name -> syntax.variable(name)
                                 .map(variable -> !own.contains(variable.declaration())
                                         && !at.contains(variable.span())
@@ -58,6 +60,31 @@ record ClaimLoops(MethodState body) {
                                 .orElse(false))) {
             body.claimLoops().add(at);
         }
+    }
+
+    /**
+     * Whether the use of a batch gives a loop its next claim, or counts them. It then presents no claim of an earlier
+     * iteration.
+     */
+    private boolean onlyGivesElements(Expression batch, Span loop) {
+        BodySyntax syntax = body.types().syntax();
+        if (!body.types().type(batch).isContainer()) {
+            return false;
+        }
+        boolean isVisited = syntax.nodes(Statement.Loop.class)
+                .filter(each -> each.span().equals(loop))
+                .flatMap(each -> each.over().stream())
+                .anyMatch(over -> over.span().contains(batch.span()));
+        Predicate<Expression> isIndex = each -> syntax.variable(each)
+                .filter(index -> loop.contains(index.span()) && syntax.isReassigned(each))
+                .isPresent();
+        return isVisited
+                || syntax.calledOn(batch)
+                        .filter(call -> Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE
+                                || Callbacks.advancesCursor(call.name())
+                                || (call.name().equals("get")
+                                        && call.arguments().stream().anyMatch(isIndex)))
+                        .isPresent();
     }
 
     private boolean isClaim(LocalVariable variable) {

@@ -5,6 +5,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.DerivedQuery;
 import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
@@ -71,6 +72,16 @@ public record LateLocks(CallGraph graph) {
                                 .isPresent()));
         if (hasUnknownHint) {
             return because("a query hint", "remove it");
+        } else if (!Trees.hasAnnotation(annotations, "Query")
+                && ManagedEntities.findsById(method.method().name())) {
+            // A method that redeclares one of the library's is not derived from its name.
+            return ofFind(entity);
+        } else if (!Trees.hasAnnotation(annotations, "Query")
+                && ManagedEntities.returnsReference(method.method().name())) {
+            return because(
+                    "the lazy reference that it returns", "give the method another name, such as findLockedById");
+        } else if (mayBeSortedByAssociation(method, entity)) {
+            return because("a Sort that may name an association", "sort by constant names of the job's own attributes");
         } else if (!Trees.hasAnnotation(annotations, "Query") && !derivesPlainQuery(method, entity)) {
             return because("the DISTINCT or outer join of its derived query", "write a @Query without one");
         }
@@ -90,19 +101,10 @@ public record LateLocks(CallGraph graph) {
     public Optional<String> ofFind(Entity entity) {
         boolean joins = Entities.of(graph.module()).below(entity.className()).stream()
                 .flatMap(this::attributes)
-                .anyMatch(each -> {
-                    List<String> settings = each.annotations().stream()
-                            .flatMap(mapping -> Attribute.constants(mapping).stream())
-                            .toList();
-                    return settings.contains("EAGER")
-                            || settings.contains("JOIN")
-                            || (each.isAssociation()
-                                    && !each.isCollection()
-                                    && (each.isInverse()
-                                            || each.annotation("NotFound").isPresent()
-                                            || !settings.contains("LAZY")));
-                });
-        return joins ? because("an eager association", "use a query with @Lock") : ofMapping(entity);
+                .anyMatch(Attribute::isEager);
+        return joins
+                ? because("an eager association", "use a query with @Lock, such as findLockedById")
+                : ofMapping(entity);
     }
 
     /**
@@ -175,6 +177,14 @@ public record LateLocks(CallGraph graph) {
                 && Stream.of(parts).skip(1).noneMatch(part -> isNested(part, entity));
     }
 
+    private boolean mayBeSortedByAssociation(Member method, Entity entity) {
+        return attributes(entity).anyMatch(Attribute::isAssociation)
+                && new SortProperties(graph)
+                        .passedTo(method)
+                        .map(all -> all.stream().anyMatch(each -> isNested(Names.capitalize(each), entity)))
+                        .orElse(true);
+    }
+
     /** The longest attribute wins, so {@code CustomerId} joins nothing if the entity has a {@code customerId}. */
     private boolean isNested(String property, Entity entity) {
         return attributes(entity)
@@ -185,9 +195,23 @@ public record LateLocks(CallGraph graph) {
     }
 
     private Stream<Attribute> attributes(Entity entity) {
-        return graph.applicationTypes(entity.className())
-                .flatMap(Known::fields)
-                .map(field -> Attribute.of(graph.module(), field));
+        return Worklist.closure(
+                        List.of(entity.className()),
+                        type -> attributesOf(type)
+                                .filter(each -> each.isPersistent() && !each.isAssociation())
+                                .map(Attribute::target)
+                                .filter(this::isEmbeddable))
+                .stream()
+                .flatMap(this::attributesOf);
+    }
+
+    private boolean isEmbeddable(String type) {
+        return graph.applicationTypes(type)
+                .anyMatch(in -> Trees.hasAnnotation(in.type().annotations(), "Embeddable"));
+    }
+
+    private Stream<Attribute> attributesOf(String type) {
+        return graph.applicationTypes(type).flatMap(Known::fields).map(field -> Attribute.of(graph.module(), field));
     }
 
     /**

@@ -9,7 +9,10 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -38,6 +41,23 @@ public final class Components {
 
     public static Components of(CallGraph graph) {
         return graph.module().shared(Components.class, "", () -> new Components(graph));
+    }
+
+    /**
+     * Returns the names of the bean that a method declares; none if they cannot be read. Those in its annotation
+     * replace the method's.
+     */
+    public static List<String> namesOf(ProgramIndex module, Member bean) {
+        List<Expression> given = bean.method().annotations().stream()
+                .filter(each -> ThreadTransactions.declaresBean(Names.simple(each.type())))
+                .flatMap(each -> Stream.of("value", "name").flatMap(element -> each.value(element).stream()))
+                .flatMap(each -> Trees.elements(each).stream())
+                .toList();
+        return given.isEmpty()
+                ? List.of(bean.method().name())
+                : given.stream()
+                        .flatMap(each -> module.strings(each, bean.in()).stream())
+                        .toList();
     }
 
     /** Whether the sources declare any bean. If not, they call {@code NonJobWrite} themselves, and need no proxy. */

@@ -92,7 +92,8 @@ public record HandOffs(CallGraph graph) {
                         || body.targets(call).stream().anyMatch(jobs::isJob));
     }
 
-    private boolean changesThread(TypedBody body, Expression.Call call) {
+    /** Whether a library is known to run the task of a call on another thread. */
+    public boolean changesThread(TypedBody body, Expression.Call call) {
         return body.targets(call).isEmpty()
                 && (graph.module().withSupertypes(body.owner(call)).stream()
                                 .anyMatch(type -> BackgroundWork.changesThread(type, call.name()))

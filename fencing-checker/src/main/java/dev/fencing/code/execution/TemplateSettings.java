@@ -149,8 +149,9 @@ public final class TemplateSettings {
                 .anyMatch(each -> DataSources.qualifier(Names.simple(each.type()))
                         .flatMap(each::value)
                         .isPresent());
-        List<Member> named =
-                beans.stream().filter(each -> each.method().name().equals(name)).toList();
+        List<Member> named = beans.stream()
+                .filter(each -> Components.namesOf(graph.module(), each).contains(name))
+                .toList();
         boolean hasPrimary = beans.stream().flatMap(graph::methodAnnotations).anyMatch(DataSources::isPrimary);
         if (beans.isEmpty()) {
             return Set.of(isQualified ? Origin.UNKNOWN : Origin.BOOT);

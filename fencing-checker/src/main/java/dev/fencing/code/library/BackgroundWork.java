@@ -146,6 +146,11 @@ public final class BackgroundWork {
         return RUN_CONTEXT.matcher(type).matches();
     }
 
+    /** Whether a method puts work into a queue on which other threads wait. */
+    public static boolean handsOverItem(String type, String method) {
+        return (type.endsWith("BlockingQueue") || type.endsWith("BlockingDeque")) && Containers.keepsArgument(method);
+    }
+
     /** Whether a method takes work from a queue. */
     public static boolean takesItem(String method) {
         return TAKES.contains(method);

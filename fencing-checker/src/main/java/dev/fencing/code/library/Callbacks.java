@@ -149,4 +149,17 @@ public final class Callbacks {
     public static boolean wraps(String method) {
         return WRAPPERS.contains(method);
     }
+
+    /**
+     * Whether a library's method gives another value each time, as that of a queue, counter or random generator does.
+     */
+    public static boolean givesNextValue(String method) {
+        return method.matches("(next|poll|take|pop|remove|random|getAnd)([A-Z]\\w*)?|\\w+AndGet");
+    }
+
+    /** Whether a method returns only some elements of its receiver or, if it is static, of its argument. */
+    public static boolean selectsElements(String method) {
+        return method.matches(
+                "(sub|head|tail)(List|Set|Map)|filter|limit|skip|(take|drop)While|find(First|Any)|get(First|Last)|min|max|copyOfRange|(remove|retain)(If|All)");
+    }
 }

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 public record DerivedQuery(String condition) {
     private static final String READS = "find|read|get|query";
     private static final String DELETES = "delete|remove";
-    private static final Pattern FINDER = Pattern.compile("(?:" + READS + ")\\w*?By(\\p{Lu}\\w*)");
+    private static final Pattern FINDER = Pattern.compile("(?U)(?:" + READS + ")\\w*?By(\\p{Lu}\\w*)");
     private static final Pattern FINDER_OR_DELETE =
-            Pattern.compile("(?:" + READS + "|" + DELETES + ")\\w*?By(\\p{Lu}\\w*?)(?:OrderBy\\p{Lu}\\w*)?");
+            Pattern.compile("(?U)(?:" + READS + "|" + DELETES + ")\\w*?By(\\p{Lu}\\w*?)(?:OrderBy\\p{Lu}\\w*)?");
     private static final Pattern LIKELY_QUERY =
-            Pattern.compile("(?:" + READS + "|stream|" + DELETES + ")\\w*?By(\\w+?)(?:OrderBy\\w+)?");
+            Pattern.compile("(?U)(?:" + READS + "|stream|" + DELETES + ")\\w*?By(\\w+?)(?:OrderBy\\w+)?");
 
-    /** A keyword ends before a capital letter, so {@code Origin} does not contain {@code Or}. */
-    private static final String WORD_END = "(?=[A-Z])";
+    /** A keyword ends before a capital letter or one outside ASCII, so {@code Origin} does not contain {@code Or}. */
+    private static final String WORD_END = "(?=\\p{Lu}|\\P{InBasicLatin})";
 
     /** Parses the name of a method that only reads rows. */
     public static Optional<DerivedQuery> ofFinder(String method) {
@@ -50,7 +50,7 @@ public record DerivedQuery(String condition) {
 
     /** Splits a whole name into the text before {@code By}, the parts of its condition, and those of its order. */
     public static String[] splitAtKeywords(String method) {
-        return method.split("(?:OrderBy|By|And|Or|Asc|Desc)(?=\\p{Lu})", -1);
+        return method.split("(?:OrderBy|By|And|Or|Asc|Desc)" + WORD_END, -1);
     }
 
     /** Returns the alternatives that {@code Or} separates, each as the parts that {@code And} joins. */

@@ -59,4 +59,9 @@ public final class EntityLocking {
     public static boolean reloads(String method) {
         return method.equals("refresh");
     }
+
+    /** Whether Spring Data takes the order of a query from a parameter of this type. */
+    public static boolean givesOrder(String type) {
+        return Set.of("Sort", "JpaSort", "Pageable", "PageRequest").contains(type);
+    }
 }

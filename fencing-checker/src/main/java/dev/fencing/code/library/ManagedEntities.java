@@ -162,6 +162,11 @@ public final class ManagedEntities {
         return method.equals("findById") || method.equals("find");
     }
 
+    /** Whether a repository's own method returns a proxy, which is later loaded without a lock. */
+    public static boolean returnsReference(String method) {
+        return method.equals("getReferenceById") || method.equals("getById");
+    }
+
     /** Whether a type is part of JPA, or of a library that queries through it. */
     public static boolean isOfJpa(String type) {
         return Stream.of(

@@ -82,6 +82,11 @@ public final class QueryResults {
         return method.equals("batchUpdate");
     }
 
+    /** Whether a library's method runs its statement once for each set of values. */
+    public static boolean runsBatch(String method) {
+        return method.startsWith("batch") || method.endsWith("Batch");
+    }
+
     /** Whether the method returns all or one of its receiver's rows. */
     public static boolean unwraps(String method) {
         return UNWRAP.contains(method);

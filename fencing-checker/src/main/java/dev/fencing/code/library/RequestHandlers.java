@@ -1,6 +1,7 @@
 package dev.fencing.code.library;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -8,6 +9,12 @@ import java.util.regex.Pattern;
  * remove the warning about an unknown entry point, so they need not be complete.
  */
 public final class RequestHandlers {
+
+    /** The methods of interceptors and resolvers, which run before a handler and in its persistence context. */
+    public static final List<String> BEFORE_HANDLER = List.of("preHandle", "resolveArgument");
+
+    /** The code by which an application keeps one persistence context for a request, whatever Boot's setting is. */
+    public static final List<String> OPEN_IN_VIEW = List.of("OpenEntityManagerInView", "OpenSessionInView");
 
     private static final Pattern METHOD = Pattern.compile(
             "\\w+Mapping|(?:Read|Write|Delete)Operation|(?:Message|GraphQl)?ExceptionHandler|ModelAttribute|InitBinder"
@@ -54,5 +61,18 @@ public final class RequestHandlers {
     public static boolean isPartOfRequest(String type) {
         return PACKAGES.stream().anyMatch(type::startsWith)
                 || TYPE.matcher(LibraryTypes.simple(type)).matches();
+    }
+
+    /**
+     * Whether Spring calls a method with this annotation before each handler of its controller, or of all if it is in
+     * an advice.
+     */
+    public static boolean preparesHandler(String annotation) {
+        return annotation.equals("ModelAttribute") || annotation.equals("InitBinder");
+    }
+
+    /** Whether Spring Data loads an entity by its key for a handler's parameter with this annotation. */
+    public static boolean loadsParameter(String annotation) {
+        return Set.of("PathVariable", "RequestParam").contains(annotation);
     }
 }

@@ -172,4 +172,9 @@ public final class SpringTransactions {
     public static boolean isOfJta(String annotation) {
         return annotation.startsWith("jakarta.") || annotation.startsWith("javax.");
     }
+
+    /** Whether an aspect's method with this annotation, given by its simple name, starts before the advised one. */
+    public static boolean advisesBefore(String annotation) {
+        return annotation.equals("Before") || annotation.equals("Around");
+    }
 }

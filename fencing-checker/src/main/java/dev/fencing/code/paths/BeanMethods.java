@@ -1,6 +1,7 @@
 package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.Components;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
@@ -117,11 +118,10 @@ final class BeanMethods {
 
     private Stream<String> names(Member bean) {
         return Stream.concat(
-                Stream.of(bean.method().name()),
+                Components.namesOf(graph.module(), bean).stream(),
                 bean.method().annotations().stream()
-                        .filter(each -> ThreadTransactions.declaresBean(Names.simple(each.type()))
-                                || DataSources.qualifier(Names.simple(each.type()))
-                                        .isPresent())
+                        .filter(each ->
+                                DataSources.qualifier(Names.simple(each.type())).isPresent())
                         .flatMap(each -> Stream.of("value", "name")
                                 .flatMap(element -> graph.module().strings(each, element, bean.in()).stream())));
     }

@@ -4,6 +4,7 @@ import dev.fencing.table.ClaimTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What one statement can do to a job, as a step of its table's {@link Protocol}: who runs it, when, and to what effect.
@@ -120,6 +121,11 @@ public final class Move {
     /** Whether it can find a row, whatever its parameters are. */
     boolean mayFind(JobRow row) {
         return finds(row, true);
+    }
+
+    /** The same for a row of some status, with any lease. */
+    boolean mayFind(String status) {
+        return Stream.of(RowState.Lease.values()).anyMatch(lease -> mayFind(new JobRow(status, lease)));
     }
 
     private boolean finds(JobRow row, boolean isExpected) {

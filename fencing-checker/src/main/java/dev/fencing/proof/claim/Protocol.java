@@ -43,6 +43,7 @@ public final class Protocol {
     private final WaitingStatuses waiting;
     private final JobStates states;
     private final SeenEpochs seen;
+    private final StatusMistakes mistakes;
 
     /**
      * Explores the moves.
@@ -55,15 +56,18 @@ public final class Protocol {
         this.moves = List.copyOf(moves);
         this.updatesMayFence = updatesMayFence;
         List<Move> claims = by(Move.Role.CLAIM).toList();
-        this.waiting = new WaitingStatuses(
-                claims,
-                Stream.concat(
-                                literals.stream().map(StatusValue::normalize),
-                                moves.stream().flatMap(move -> move.effect().status().stream()))
-                        .filter(status ->
-                                claims.stream().noneMatch(claim -> StatusValue.isClaimed(status, claim.table())))
-                        .collect(Collectors.toSet()));
+        Set<String> free = Stream.concat(
+                        literals.stream().map(StatusValue::normalize),
+                        moves.stream().flatMap(move -> move.effect().status().stream()))
+                .filter(status -> claims.stream().noneMatch(claim -> StatusValue.isClaimed(status, claim.table())))
+                .collect(Collectors.toSet());
+        this.waiting = new WaitingStatuses(claims, free);
+        this.mistakes = new StatusMistakes(this.moves, waiting, free);
         this.states = new JobStates(moves, waiting);
+    }
+
+    public StatusMistakes mistakes() {
+        return mistakes;
     }
 
     /** Whether it has a claim and a statement of the holder. Otherwise those must be out of view. */
@@ -108,15 +112,13 @@ public final class Protocol {
         Set<String> statuses = new TreeSet<>(seen.named());
         statuses.addAll(List.of(JobRow.OTHER, JobRow.NULL));
         purge.table().claimedStatuses().forEach(each -> statuses.add(StatusValue.normalize(each)));
-        Set<String> reached =
-                statuses.stream().filter(each -> mayFind(purge, each)).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> reached = statuses.stream().filter(purge::mayFind).collect(Collectors.toCollection(TreeSet::new));
         for (Deque<String> pending = new ArrayDeque<>(reached); !pending.isEmpty(); ) {
             String status = pending.pop();
             if (purge.countsAsHeld(new JobRow(status, RowState.Lease.NULL))) {
                 return Optional.of(new Fault(List.of(Optional.of(purge)), List.of()));
             }
-            for (Move move :
-                    moves.stream().filter(each -> mayFind(each, status)).toList()) {
+            for (Move move : moves.stream().filter(each -> each.mayFind(status)).toList()) {
                 Optional<String> stored = move.effect().status();
                 if (move.role() == Move.Role.CLAIM || stored.equals(Optional.of(JobRow.OTHER))) {
                     return Optional.of(new Fault(List.of(Optional.of(move), Optional.of(purge)), List.of(move)));
@@ -125,10 +127,6 @@ public final class Protocol {
             }
         }
         return Optional.empty();
-    }
-
-    private static boolean mayFind(Move move, String status) {
-        return Stream.of(RowState.Lease.values()).anyMatch(lease -> move.mayFind(new JobRow(status, lease)));
     }
 
     private Optional<Fault> revival(Move move) {

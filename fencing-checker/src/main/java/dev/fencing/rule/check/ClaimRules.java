@@ -121,8 +121,10 @@ final class ClaimRules {
         protocol.add(declared.step().script(), write.at(), setting, moves);
         FixAdvisor advisor = declared.advisor(origin);
         if (verdict instanceof ClaimVerdict.Sound sound) {
-            return WriteOutcome.of(
-                    checkContext(write, table, sound, wording).or(() -> protocol.check(moves, Optional.of(advisor))));
+            return WriteOutcome.of(checkContext(write, table, sound, wording)
+                    .or(() -> protocol.check(moves, Optional.of(advisor)))
+                    .or(() -> hasNoClaim ? Optional.empty() : protocol.checkHeldStatuses(moves))
+                    .or(() -> protocol.checkSpelling(moves, declared.dialect())));
         }
         if (verdict instanceof ClaimVerdict.UndeclaredStatus undeclared) {
             return WriteOutcome.violation(ClaimMessages.undeclaredStatus(table, undeclared.status(), wording));
@@ -177,6 +179,7 @@ final class ClaimRules {
                                 .toList();
                 protocol.add(step.script(), query.tokens(), setting, moves);
                 protocol.check(moves, Optional.empty())
+                        .or(() -> protocol.checkSpelling(moves, step.script().dialect()))
                         .ifPresent(found -> results.add(
                                 PendingResult.ofChange(step, query.tokens(), table.name(), Optional.of(found))));
             }

@@ -10,6 +10,7 @@ import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.ProtocolMessages;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.Dialect;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
@@ -20,6 +21,7 @@ import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -114,6 +116,34 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
                         .or(() -> Optional.of(
                                         protocols.isOfOneModule() ? messages().outOfView(alone) : alone)
                                 .filter(any -> !protocol.hasWorker())));
+    }
+
+    /**
+     * Reports a statement that a worker may run without its epoch, on a job that is held under an undeclared status.
+     */
+    Optional<Diagnostic> checkHeldStatuses(List<Move> moves) {
+        return protocols.of(name()).stream()
+                .flatMap(
+                        protocol -> moves.stream().flatMap(move -> protocol.mistakes().undeclaredBefore(move).stream()))
+                .findFirst()
+                .map(messages()::undeclaredStatus);
+    }
+
+    /**
+     * Reports a status that is excluded in another letter case than it is stored in, unless the database usually
+     * ignores that.
+     */
+    Optional<Diagnostic> checkSpelling(List<Move> moves, Dialect dialect) {
+        return protocols.of(name()).filter(any -> !Set.of("mysql", "sqlserver").contains(dialect.id())).stream()
+                .flatMap(protocol -> moves.stream()
+                        .flatMap(move -> protocol
+                                .mistakes()
+                                .misspeltBy(
+                                        move,
+                                        each -> protocols.statementOf(each).literals())
+                                .map(storing -> messages().misspelt(move, storing))
+                                .stream()))
+                .findFirst();
     }
 
     boolean undoesCancel(List<Move> moves) {

@@ -125,7 +125,11 @@ public final class Protocols {
             boolean isWhole = protocol.hasWorker() && unreadFile(table.getKey()).isEmpty();
             differs |= moves.stream()
                     .anyMatch(move -> (move.role().needsWholeProtocol() && !isWhole)
-                            || protocol.faultOf(move).isPresent());
+                            || protocol.faultOf(move).isPresent()
+                            || protocol.mistakes().undeclaredBefore(move).isPresent()
+                            || protocol.mistakes()
+                                    .misspeltBy(move, each -> statementOf(each).literals())
+                                    .isPresent());
         }
         return differs;
     }

@@ -46,6 +46,29 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                 fault);
     }
 
+    /** Reports a change without the epoch, after {@code step} has stored a status that is held but not declared so. */
+    public Diagnostic undeclaredStatus(Move step) {
+        return Diagnostic.of(
+                Rule.UnfencedAcknowledgement,
+                "This write to " + wording.table(table.name()) + " does not compare "
+                        + wording.column(table.epochColumn()) + ", although a worker still holds a job that is "
+                        + step.status() + ": the holder stores that status in "
+                        + fileName(protocols.statementOf(step).path())
+                        + ", and loses such a job when its lease expires.",
+                "Add " + step.status()
+                        + " to the claimed statuses, and compare the claim's epoch here. If no worker runs this statement, mark its method as a @NonJobWriter.");
+    }
+
+    /** Reports a move that excludes the status of {@code storing} in another letter case. */
+    public Diagnostic misspelt(Move move, Move storing) {
+        return withOrder(
+                move.role() == Move.Role.CLAIM ? Rule.UnfencedClaim : Rule.UnfencedAcknowledgement,
+                "This statement still finds a job of " + wording.table(table.name()) + " that is " + storing.status()
+                        + ", because it excludes that status in another letter case.",
+                Advice.of("Spell it " + storing.status() + ", as it is stored."),
+                new Protocol.Fault(List.of(Optional.of(storing), Optional.of(move)), List.of(storing)));
+    }
+
     /** Adds the order in which a holder does not notice that its claim has ended. */
     public Diagnostic unnoticed(Diagnostic alone, Protocol.Fault fault) {
         return withOrder(alone.rule(), alone.message(), alone.advice(), fault);

@@ -3,6 +3,7 @@ package dev.fencing.driver.read;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.TextFile;
+import dev.fencing.input.names.NameSettings;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.source.FileRelations;
 import dev.fencing.source.JavaFile;
@@ -125,6 +126,7 @@ public final class Program implements AutoCloseable {
                             ofFiles((user, used) -> relations.withUsed(user).contains(used)),
                             ofFiles(relations::runTogether)));
             sources.configureNames(names.prefixes(), names::isInSchema);
+            sources.disableOpenInView(this::disablesOpenInView);
         }
         return sources;
     }
@@ -134,6 +136,17 @@ public final class Program implements AutoCloseable {
         return module.config().root().equals(config().root())
                 ? file.path()
                 : ReportPath.of(config().root(), file.file());
+    }
+
+    /** It is not known whose settings win, so all modules that have any must agree. */
+    private boolean disablesOpenInView(String file) {
+        LoadedModule home = moduleOfFile.get(file);
+        List<NameSettings> settings = read.stream()
+                .filter(each -> home == null || each.equals(home) || relations.runTogether(home, each))
+                .map(each -> each.inputs().names())
+                .filter(NameSettings::boot)
+                .toList();
+        return !settings.isEmpty() && settings.stream().allMatch(NameSettings::disablesOpenInView);
     }
 
     /** A compiled class has no module, and is related to all. */

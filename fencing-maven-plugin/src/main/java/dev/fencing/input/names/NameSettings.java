@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param strategies the class names of the configured physical naming strategies
  * @param inEveryProfile whether a strategy is set outside the files of single profiles
  * @param boot whether there are settings of Spring Boot
+ * @param disablesOpenInView whether {@code spring.jpa.open-in-view} is off in every profile
  * @param prefixes the table prefixes of MyBatis-Plus in lower case; one is empty if some profile has none
  * @param quoted whether Hibernate quotes all names
  * @param hibernateSchema Hibernate's {@code default_schema}
@@ -37,6 +38,7 @@ public record NameSettings(
         List<String> strategies,
         boolean inEveryProfile,
         boolean boot,
+        boolean disablesOpenInView,
         List<String> prefixes,
         boolean quoted,
         Optional<String> hibernateSchema,
@@ -49,6 +51,7 @@ public record NameSettings(
 
     public static final NameSettings NONE = new NameSettings(
             List.of(),
+            false,
             false,
             false,
             List.of(),
@@ -88,6 +91,8 @@ public record NameSettings(
                 strategies.stream().map(Value::text).distinct().toList(),
                 strategies.stream().anyMatch(value -> !value.ofProfile()),
                 values.stream().anyMatch(value -> value.key().startsWith("spring.")),
+                config.unreadable().isEmpty()
+                        && config.configurations().stream().allMatch(NameSettings::isOpenInViewOff),
                 prefixes(values),
                 texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch("true"::equalsIgnoreCase),
                 only(texts(values, ".*hibernate\\.defaultschema")),
@@ -125,6 +130,14 @@ public record NameSettings(
 
     /** A setting whose key is in lower case, without hyphens and underscores. */
     private record Value(String key, String text, boolean ofProfile) {}
+
+    private static boolean isOpenInViewOff(Map<String, Setting> configuration) {
+        List<String> values = configuration.entrySet().stream()
+                .filter(each -> each.getKey().replaceAll("[-_]", "").equalsIgnoreCase("spring.jpa.openinview"))
+                .map(each -> each.getValue().withDefaults())
+                .toList();
+        return !values.isEmpty() && values.stream().allMatch("false"::equalsIgnoreCase);
+    }
 
     private static List<String> prefixes(List<Value> values) {
         List<Value> set = matching(values, "mybatisplus\\.globalconfig\\.dbconfig\\.tableprefix").stream()

@@ -87,7 +87,7 @@ record ClaimCallbacks(WonClaims method) {
             ClaimValue ifEmpty = ClaimValue.of(name.equals("isEmpty"));
             return expressions.ifEmpty(receiver, path, ifEmpty, ifEmpty.negated());
         } else if (name.equals("size")) {
-            return expressions.ifEmpty(receiver, path, Range.ZERO, Range.POSITIVE);
+            return expressions.ifEmpty(receiver, path, Range.ZERO, method.sizeOf(receiver));
         } else if (name.equals("equals")) {
             return expressions.fold(arguments, path, ClaimValue::equalTo);
         } else if (Containers.stores(name) || (Containers.mutates(name) && name.startsWith("set"))) {

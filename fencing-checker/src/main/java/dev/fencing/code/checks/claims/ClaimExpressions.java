@@ -89,7 +89,7 @@ record ClaimExpressions(WonClaims method) {
             return ClaimPath.then(
                     method.evaluate(select.target(), path),
                     each -> select.name().equals("length")
-                            ? ifEmpty(select.target(), each, Range.ZERO, Range.POSITIVE)
+                            ? ifEmpty(select.target(), each, Range.ZERO, method.sizeOf(select.target()))
                             : List.of(each.giving(method.property(select, select.name(), each.value()))));
         }
     }

@@ -1,10 +1,12 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityQueries;
@@ -56,6 +58,7 @@ final class ClaimSteps {
      *
      * @param uses the statements that the call executes itself
      * @param tickets the identities of the unique values that the claim stores
+     * @param isBatch whether a library runs the statement once for each of several keys
      */
     record Claim(
             Expression.Call call,
@@ -64,15 +67,8 @@ final class ClaimSteps {
             Set<String> tickets,
             RowKeys keys,
             ClaimOutput output,
-            Set<String> inSession) {
-
-        /**
-         * Whether the call is named like {@code batchUpdate} or {@code executeBatch}. What it executes is not examined.
-         */
-        boolean isNamedAsBatch() {
-            return call.name().matches("batch.*|.*Batch");
-        }
-    }
+            Set<String> inSession,
+            boolean isBatch) {}
 
     /**
      * A call that reads the epoch, itself or in its callee.
@@ -160,6 +156,7 @@ final class ClaimSteps {
                     uses,
                     context,
                     keys -> names.withList(call, new BoundKeys(declared, use).in(body, values, keys)),
+                    isBatch(body, call),
                     found);
         }
         callee(body, code).filter(any -> body.executedBy(code).isEmpty()).ifPresent(callee -> {
@@ -177,7 +174,8 @@ final class ClaimSteps {
                                     tickets(arguments(call, values)),
                                     names.at(call, claim.keys()),
                                     claim.output(),
-                                    claim.inSession()));
+                                    claim.inSession(),
+                                    claim.isBatch()));
                 }
                 for (Read read : mayReturnEpoch(callee) ? inner.reads() : List.<Read>of()) {
                     found.reads()
@@ -205,6 +203,19 @@ final class ClaimSteps {
         }
     }
 
+    /**
+     * Only the name of a library's method says what it does. One of the application must return a count for each key.
+     */
+    private static boolean isBatch(MethodState body, Expression.Call call) {
+        return CallGraph.of(body.module())
+                        .body(body.types().member())
+                        .targets(call)
+                        .isEmpty()
+                ? QueryResults.runsBatch(call.name())
+                : Set.of("int[]", "int[][]", "long[]", "boolean[]")
+                        .contains(body.types().type(call).name());
+    }
+
     private Stream<Acknowledgement> acknowledgementsIn(MethodState body, Expression.Call call, Callee callee) {
         ProgramIndex module = body.module();
         // The summaries have no bodies for an interface with one method, which any lambda might implement.
@@ -230,7 +241,13 @@ final class ClaimSteps {
         for (SqlUse use : declared.uses(callee)) {
             WriteContext context = contextOf(body, callee, use);
             addStatement(
-                    call, use, List.of(), context, keys -> new BoundKeys(declared, use).in(callee, keys), annotated);
+                    call,
+                    use,
+                    List.of(),
+                    context,
+                    keys -> new BoundKeys(declared, use).in(callee, keys),
+                    isBatch(body, call),
+                    annotated);
         }
         return Stream.concat(
                         Stream.of(annotated), summaries.bodies(callee).stream().map(this::of))
@@ -243,6 +260,7 @@ final class ClaimSteps {
             List<SqlUse> uses,
             WriteContext context,
             UnaryOperator<RowKeys> bound,
+            boolean isBatch,
             Steps found) {
         in(use, context, ClaimStatements::claimsIn)
                 .forEach(claim -> found.claims()
@@ -253,7 +271,8 @@ final class ClaimSteps {
                                 tickets(claim.stored().values().stream()),
                                 bound.apply(claim.keys()),
                                 claim.output(),
-                                claim.inSession())));
+                                claim.inSession(),
+                                isBatch)));
         Search<Boolean> ends = (statements, text, values) -> List.of(statements.endsClaim(
                 use.language() == Operation.Language.ENTITIES ? queries.withLiterals(text) : text, values));
         in(use, context, ClaimStatements::acknowledgementsIn)

@@ -23,6 +23,9 @@ sealed interface ClaimValue {
         static final Range ZERO = new Range(0, 0, false);
         static final Range POSITIVE = new Range(1, Long.MAX_VALUE, false);
 
+        /** The size of a collection that says nothing about the number of claimed keys. */
+        static final Range OTHER_SIZE = new Range(1, Integer.MAX_VALUE, false);
+
         /** Keeps only whether the sum is 0, so that a loop has few states. */
         ClaimValue plus(Range other) {
             return least < 0 || other.least < 0
@@ -114,7 +117,7 @@ sealed interface ClaimValue {
         if (!(this instanceof Range one && other instanceof Range two)) {
             return Plain.UNKNOWN;
         }
-        // The size of a list is positive, and is what the count of a complete claim would be.
+        // The number of keys is positive, and is what the count of a complete claim would be.
         if (one.most() < two.least() || (one.isShort() && two.is(Range.POSITIVE))) {
             return Plain.TRUE;
         }

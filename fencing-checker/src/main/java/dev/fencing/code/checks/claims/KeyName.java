@@ -104,12 +104,20 @@ record KeyName(String text) {
 
     /**
      * Whether these keys count as taken from every element of a collection: their name mentions it, and selects no
-     * single element. This assumes that a {@linkplain #function function} of the collection drops none.
+     * single element. A {@linkplain #function function} that may drop some is named as if it selected one.
      */
     boolean covers(KeyName collection) {
-        boolean selectsElement =
-                text.contains(collection.text + LIST_ELEMENT) || text.contains(collection.text + LOOKUP);
-        return text.contains(collection.text) && !selectsElement;
+        return text.contains(collection.text) && !selectsFrom(collection);
+    }
+
+    /** Whether these keys are taken from only some elements of a collection. */
+    boolean selectsFrom(KeyName collection) {
+        return text.contains(collection.text + LIST_ELEMENT) || text.contains(collection.text + LOOKUP);
+    }
+
+    /** Whether it is the same in each call of its method, as a literal or a field is. */
+    boolean isFixed() {
+        return !text.contains("<") && !PARAMETER.matcher(text).find();
     }
 
     /** Whether this name begins with that of a value, as those of its properties and elements do. */

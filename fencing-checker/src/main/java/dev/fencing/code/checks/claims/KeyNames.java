@@ -1,6 +1,8 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.QueryResults;
@@ -27,8 +29,8 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>A variable has the name of its value, and gets a new one with each assignment. A query, or an expression that is
- * not understood, is named by its position, and so matches only itself. Fields, getters and the functions of a key are
- * assumed to give the same value each time.
+ * not understood, is named by its position, and so matches only itself. Fields are assumed to keep their values, and
+ * {@link KeyFunctions} judges the calls.
  */
 record KeyNames(MethodState body) {
 
@@ -128,6 +130,12 @@ record KeyNames(MethodState body) {
         return Containers.isContainer(type) && !type.endsWith("Optional") && !Callbacks.isAsynchronous(type);
     }
 
+    /** Whether a type holds several keys, rather than the columns of one row. */
+    static boolean isSequence(String type) {
+        return Stream.of("List", "Deque", "Queue", "SortedSet", "TreeSet", "Iterator")
+                .anyMatch(type::endsWith);
+    }
+
     /** Returns the variables that have no element besides those from which the named keys were taken. */
     Stream<String> variablesBehind(KeyName keys) {
         BodySyntax syntax = body.types().syntax();
@@ -160,10 +168,14 @@ record KeyNames(MethodState body) {
                 index.initializer().filter(first -> Trees.isLiteral(first, "0")).isPresent();
         boolean increments = loop.after().size() == 1
                 && loop.after().get(0) instanceof Expression.Operation step
-                && step.operator().contains("++");
+                && step.operator().contains("++")
+                && Trees.nameOf(step.operands().get(0)).equals(index.name());
+        boolean skips = Trees.find(loop.body(), Expression.class)
+                .flatMap(each -> Trees.changedBy(each).stream())
+                .anyMatch(each -> Trees.nameOf(each).equals(index.name()));
         boolean testsIndex = test.operator().equals("<")
                 && Trees.nameOf(test.operands().get(0)).equals(index.name());
-        return startsAtZero && increments && testsIndex
+        return startsAtZero && increments && !skips && testsIndex
                 ? Optional.of(test.operands().get(1))
                 : Optional.empty();
     }
@@ -214,12 +226,27 @@ record KeyNames(MethodState body) {
 
     private KeyName ofCall(Expression.Call call) {
         BodySyntax syntax = body.types().syntax();
+        CallGraph graph = CallGraph.of(body.module());
+        TypedBody typed = graph.body(body.types().member());
+        KeyFunctions functions = new KeyFunctions(graph);
         String method = call.name();
         List<Expression> arguments = call.arguments();
         Expression receiver = call.receiver().orElse(null);
-        if (!body.executedBy(call).isEmpty() || Callbacks.advancesCursor(method) || Containers.mutates(method)) {
+        if (!body.executedBy(call).isEmpty()
+                || Callbacks.advancesCursor(method)
+                || Containers.mutates(method)
+                || functions.mayVary(typed, call)) {
             return unique(call.span());
         } else if (body.types().isStatic(call) || receiver == null) {
+            if (arguments.stream()
+                            .anyMatch(each -> isCollection(typed.type(each).name()))
+                    && functions.mayDropElements(typed, call)) {
+                return KeyName.function(
+                        method,
+                        arguments.stream()
+                                .map(each -> of(each).listElement(method, List.of()))
+                                .toList());
+            }
             // A conversion of a key gives the same value each time, but a generator does not.
             return arguments.isEmpty() ? unique(call.span()) : KeyName.function(method, ofAll(arguments));
         } else if (Containers.collects(method)
@@ -238,7 +265,7 @@ record KeyNames(MethodState body) {
                     : unique(call.span());
         } else if (Containers.returnsElement(method, arguments.size()) || QueryResults.readsColumn(method)) {
             KeyName container = of(receiver);
-            return body.types().type(receiver).name().endsWith("List")
+            return isSequence(body.types().type(receiver).name())
                     ? container.listElement(method, ofAll(arguments))
                     : container.entry(method, ofAll(arguments));
         }

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  *
  * <p>If a claim has changed the rows of all its keys, a query by the same keys can find no other.
  * {@link ClaimResultCheck} separately requires that no successor can change them in between. A query without any
- * condition is assumed to read a table with one row, if no key is declared and the method returns one job.
+ * condition is assumed to read a table with one row, if no key is declared or passed to the claim, and the method
+ * returns one job.
  */
 record ReadBackRows(MethodState body, ClaimSteps steps, List<ClaimSteps.Claim> claims, KeyNames names) {
 
@@ -99,15 +100,21 @@ record ReadBackRows(MethodState body, ClaimSteps steps, List<ClaimSteps.Claim> c
         }
         RowKeys keys = read.keys();
         boolean hasNoCondition = keys.values().isEmpty() && keys.conditions().isEmpty();
-        boolean isOnlyRow = hasNoCondition && keys.table().declaredKey().isEmpty() && !returnsMany();
-        return isOnlyRow || path.lastOf(claims).anyMatch(claim -> keys.isWithin(claim.keys()));
+        boolean isOnlyRow = hasNoCondition
+                && keys.table().declaredKey().isEmpty()
+                && !returnsMany()
+                && path.lastOf(claims)
+                        .flatMap(claim -> KeyName.allIn(claim.keys()))
+                        .allMatch(KeyName::isFixed);
+        return isOnlyRow
+                || (path.claim().isPresent() && path.lastOf(claims).allMatch(claim -> keys.isWithin(claim.keys())));
     }
 
     /**
      * Whether the value that the session remembers, such as {@code LAST_INSERT_ID()}, is still the epoch of a claim.
      */
     private boolean isLeftInSession(ClaimSteps.Claim claim, ClaimSteps.Read read) {
-        if (claim.isNamedAsBatch() || (returnsMany() && repeatsWithout(claim, read))) {
+        if (claim.isBatch() || (returnsMany() && repeatsWithout(claim, read))) {
             // Each claim replaces the value of the one before it.
             return false;
         }

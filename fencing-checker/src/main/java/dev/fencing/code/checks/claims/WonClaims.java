@@ -17,6 +17,7 @@ import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Lambdas;
 import java.util.ArrayList;
@@ -49,8 +50,8 @@ import java.util.stream.Stream;
  * <p>A test that is not understood goes both ways, so it cannot hide the loser's path. {@code ResultAnalysis} cannot
  * answer this question, because it takes such a test for a correct one.
  *
- * <p>Which rows belong to a claim is partly assumed. Keys are matched by their {@link KeyName}, a batch is recognised
- * by its method's name, and a size that is compared with the count is taken for the number of keys.
+ * <p>Which rows belong to a claim is partly assumed. Keys are matched by their {@link KeyName}, and a statement with a
+ * list of keys is taken to get all of a collection that it is passed.
  */
 final class WonClaims {
 
@@ -145,6 +146,31 @@ final class WonClaims {
                         .anyMatch(claim -> claim.keys().table().keyColumns().contains(column))
                 || (Containers.isValue(type) && !EpochTypes.of(body.module()).holdsEpoch(type));
         return row.is(Plain.WON) || (row.isUnproved() && !isOther) ? row : Plain.UNKNOWN;
+    }
+
+    /**
+     * Returns the size of a collection that is not empty. Only one that has the keys, or fills their list, counts the
+     * rows to claim.
+     */
+    Range sizeOf(Expression collection) {
+        KeyName name = names.of(collection);
+        Stream<KeyName> keys = claims.stream()
+                .flatMap(claim -> Stream.concat(KeyName.allIn(claim.keys()), names.collectionsIn(claim.call())));
+        Stream<KeyName> visited = body.types()
+                .syntax()
+                .nodes(Statement.Loop.class)
+                .flatMap(loop -> KeyNames.visitedBy(loop).stream())
+                .map(names::of);
+        Stream<KeyName> candidates = Stream.concat(
+                        reads.stream().map(ClaimSteps.Read::call),
+                        steps.of(body).locks().stream().map(ClaimSteps.Lock::call))
+                .map(names::of);
+        // A helper that only tests the count does not know the keys.
+        return claims.isEmpty()
+                        || Stream.concat(keys, Stream.concat(visited, candidates))
+                                .anyMatch(each -> each.covers(name))
+                ? Range.POSITIVE
+                : Range.OTHER_SIZE;
     }
 
     /** Notes that a container has turned out to be empty or null. */
@@ -297,14 +323,31 @@ final class WonClaims {
         return paths;
     }
 
-    /**
-     * Returns the variables whose jobs count as won with a claim. It is assumed to take all of a collection that it is
-     * passed.
-     */
+    /** Returns the variables whose jobs count as won with a claim. */
     private Stream<String> variablesClaimedBy(ClaimSteps.Claim claim) {
-        boolean takesAll = claim.keys().isList() || claim.isNamedAsBatch();
+        boolean takesAll = claim.keys().isList() || claim.isBatch();
         Stream<KeyName> keys = takesAll ? KeyName.allIn(claim.keys()) : Stream.empty();
-        return Stream.concat(keys, names.collectionsIn(claim.call())).flatMap(names::variablesBehind);
+        Stream<KeyName> passed = names.collectionsIn(claim.call())
+                .filter(each -> takesAll
+                        ? KeyName.allIn(claim.keys()).noneMatch(key -> key.selectsFrom(each))
+                        : winsAll(claim.call(), each));
+        return Stream.concat(keys, passed).flatMap(names::variablesBehind);
+    }
+
+    /**
+     * Whether a helper that claims one row at a time has won each element of a collection whenever it has won its last.
+     */
+    private boolean winsAll(Expression.Call call, KeyName collection) {
+        int position = call.arguments().stream().map(names::of).toList().indexOf(collection);
+        return callees(call)
+                .flatMap(callee -> MethodSummaries.parameterNames(callee.body).stream()
+                        .skip(position)
+                        .limit(1)
+                        .map(parameter -> callee.results(ClaimPath.START.set(parameter, Candidate.MANY)).stream()
+                                .noneMatch(end ->
+                                        end.hasWon() && end.get(parameter).isUnproved())))
+                .reduce(Boolean::logicalAnd)
+                .orElse(false);
     }
 
     /** A claim changes every row that its transaction has locked, if it only repeats conditions of that query. */

@@ -5,6 +5,7 @@ import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.interpreter.SiteExecution;
 import dev.fencing.code.commit.interpreter.SiteGoal;
 import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.spring.Wiring;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Frame;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Shows, in one run, that a second statement is sent under the locks of a first.
@@ -45,6 +47,7 @@ final class HeldLockProof implements SiteGoal {
     private final boolean onlySession;
     private final Set<Member> chain;
     private final Set<Optional<String>> pools = new HashSet<>();
+    private final Set<Optional<String>> managers = new HashSet<>();
     private boolean hasLocked;
     private boolean isMet;
     private boolean runsWithoutLock;
@@ -84,6 +87,11 @@ final class HeldLockProof implements SiteGoal {
     }
 
     @Override
+    public void managedBy(Optional<String> manager) {
+        managers.add(manager);
+    }
+
+    @Override
     public State execute(SiteExecution execution, State before) {
         ConnectionId connection = execution.connection();
         State state = before;
@@ -116,11 +124,32 @@ final class HeldLockProof implements SiteGoal {
     /** Spring binds one connection of each pool to the thread. */
     private void addPool(SiteExecution execution) {
         Frame frame = execution.frame();
-        if (execution.connection().kind() == ConnectionId.Kind.THREAD) {
+        if (execution.connection().kind() == ConnectionId.Kind.THREAD
+                || execution.connection().equals(frame.scope().thread())) {
             frame.syntax().calls().stream()
                     .filter(call -> call.span().equals(execution.at()))
-                    .forEach(call -> pools.add(PoolTracer.of(model.graph()).otherPool(frame.member(), call)));
+                    .forEach(call -> {
+                        Optional<String> pool = PoolTracer.of(model.graph()).otherPool(frame.member(), call);
+                        pools.add(pool);
+                        // The thread keeps its connection of an unmanaged pool too, but each statement on it commits at
+                        // once.
+                        runsWithoutLock |= !onlySession && isUnmanaged(frame, call, pool.isPresent());
+                    });
         }
+    }
+
+    /** Whether every transaction so far is known to be that of another pool than a statement's. */
+    private boolean isUnmanaged(Frame frame, Expression.Call call, boolean isOnSecondPool) {
+        Wiring wiring = model.spring().wiring();
+        // Configuration that is not traced may connect a repository, mapper or entity manager to any pool.
+        boolean isOnOwnPool = frame.body().targets(call).isEmpty()
+                && !model.jobLoads().isOfJpa(frame.body(), call)
+                && !model.sql().declared().isMapper(frame.body().owner(call))
+                && wiring.isOwnPool(frame.member(), frame.body().receiver(call));
+        Predicate<String> isOfOtherPool =
+                name -> isOnSecondPool ? wiring.isOwnManager(name) : isOnOwnPool && wiring.isSecondManager(name);
+        return !managers.isEmpty()
+                && managers.stream().allMatch(each -> each.filter(isOfOtherPool).isPresent());
     }
 
     @Override

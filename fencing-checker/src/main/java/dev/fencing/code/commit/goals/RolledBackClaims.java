@@ -1,7 +1,9 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.interpreter.CallListener;
 import dev.fencing.code.commit.interpreter.ClaimResultListener;
 import dev.fencing.code.commit.interpreter.Goal;
 import dev.fencing.code.commit.interpreter.StatementListener;
@@ -16,15 +18,20 @@ import dev.fencing.code.commit.state.Mark;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.ClaimTable;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the checks that are given the epoch of a claim which has been rolled back. The next claim gets that epoch too.
@@ -39,15 +46,16 @@ import java.util.function.Predicate;
  *
  * <p>Every claim check relies on an epoch being issued once. The result of a claim is marked while its transaction is
  * open, and the mark passes to all that is computed from it. A check with such a value is reported on each path that
- * has rolled back.
+ * has rolled back. So is handing it to another thread, which goes on whether or not the transaction commits.
  */
-final class RolledBackClaims implements Goal, ClaimResultListener, StatementListener, ComparisonListener {
+final class RolledBackClaims implements Goal, CallListener, ClaimResultListener, StatementListener, ComparisonListener {
 
     final List<WorkerFaults.Fault> faults = new ArrayList<>();
 
     private final TransactionModel model;
     private final Predicate<ClaimTable> repeatsEpochs;
     private final Set<ConnectionId> claiming = new HashSet<>();
+    private final Set<ClaimTable> claimed = new LinkedHashSet<>();
 
     RolledBackClaims(TransactionModel model, Predicate<ClaimTable> repeatsEpochs) {
         this.model = model;
@@ -61,7 +69,26 @@ final class RolledBackClaims implements Goal, ClaimResultListener, StatementList
 
     @Override
     public boolean needs(Member callee, State state) {
-        return state.marks().contains(new Mark.RolledBack()) && model.has(callee, Effect.CHECKS);
+        return (state.marks().contains(new Mark.RolledBack()) || isUncommitted(state))
+                && model.has(callee, Effect.CHECKS);
+    }
+
+    @Override
+    public void calling(Invocation call, State state) {
+        if (!isUncommitted(state)
+                || call.operands().stream().noneMatch(each -> each.has(Tracked.Taint.UNCOMMITTED))
+                || !startsWorker(call)) {
+            return;
+        }
+        claimed.stream()
+                .filter(repeatsEpochs)
+                .findFirst()
+                .ifPresent(
+                        table -> report(
+                                call.frame(),
+                                call.call(),
+                                table,
+                                "This hands a claim to another thread before the claim has committed. After a rollback, the next claim of the job gets the same epoch, so a stale worker would change its successor's row."));
     }
 
     @Override
@@ -84,6 +111,10 @@ final class RolledBackClaims implements Goal, ClaimResultListener, StatementList
         Invocation call = statement.call();
         if (statement.belongsToClaim()) {
             claiming.add(statement.connection());
+            for (ExecutedSql.Sql text : statement.texts()) {
+                text.role().rowWrite().ifPresent(each -> claimed.add(each.table()));
+                text.role().rowRead().ifPresent(each -> claimed.add(each.table()));
+            }
             return result;
         }
         for (ExecutedSql.Sql text : statement.texts()) {
@@ -106,18 +137,63 @@ final class RolledBackClaims implements Goal, ClaimResultListener, StatementList
         if (state.marks().contains(new Mark.RolledBack())
                 && repeatsEpochs.test(table)
                 && epoch.has(Tracked.Taint.UNCOMMITTED)) {
-            Member first = frame.call().callers().stream()
-                    .map(Position::member)
-                    .findFirst()
-                    .orElse(frame.member());
-            faults.add(
-                    new WorkerFaults.Fault(
-                            Rule.EpochNotFromClaim,
-                            new Position(first, frame.root(test)),
-                            new Position(frame.member(), test.span()),
-                            model.sql().tableOf(table),
-                            "This uses the epoch of a claim that may have been rolled back. The next claim of the job gets the same epoch, so a stale worker would change its successor's row.",
-                            "Commit the claim in a transaction of its own before the work begins, or take its epoch from a sequence."));
+            report(
+                    frame,
+                    test,
+                    table,
+                    "This uses the epoch of a claim that may have been rolled back. The next claim of the job gets the same epoch, so a stale worker would change its successor's row.");
         }
+    }
+
+    /** A callback that may run after the commit keeps the mark, but not the transaction. */
+    private static boolean isUncommitted(State state) {
+        return state.marks().stream()
+                .anyMatch(mark -> mark instanceof Mark.Uncommitted open
+                        && state.on(open.connection()).isPresent());
+    }
+
+    /** Whether a call is known to pass its operands to another thread, where a claim may be checked. */
+    private boolean startsWorker(Invocation call) {
+        Member caller = call.frame().member();
+        if (BackgroundWork.handsOverItem(call.owner(), call.name())) {
+            return call.frame().syntax().isReference(call.call())
+                    || call.call().arguments().stream().map(call.body()::type).anyMatch(model.types()::holdsClaims);
+        } else if (new HandOffs(model.graph()).changesThread(call.body(), call.call())) {
+            Stream<Member> inClosures = call.closures()
+                    .flatMap(task -> model.links().from(task.definedIn().member()).stream()
+                            .filter(link ->
+                                    task.code().span().contains(link.call().span()))
+                            .map(Links.Link::callee));
+            Stream<Member> ofTasks =
+                    call.frame().syntax().ingredients(call.call()).flatMap(each -> model.calleesAt(caller, each));
+            boolean checksItself = call.closures()
+                    .anyMatch(task -> model.effects().hasItself(task.definedIn().member(), Effect.CHECKS)
+                            && model.reachesDatabase(task.definedIn().body(), task.code()));
+            return checksItself || Stream.concat(inClosures, ofTasks).anyMatch(this::checks);
+        }
+        return model.calleesAt(caller, call.call())
+                .filter(callee -> model.spring().advice(callee).isAsynchronous() && checks(callee))
+                .anyMatch(callee -> call.targets().contains(callee)
+                        ? model.spring().passage(caller, call.call(), callee).mayPass()
+                        : FrameworkCalls.of(model.graph()).runsBeforeCommit(callee));
+    }
+
+    private boolean checks(Member method) {
+        return !model.claims(method) && (model.has(method, Effect.CHECKS) || model.has(method, Effect.CHECKS_IN_WRITE));
+    }
+
+    private void report(Frame frame, Expression code, ClaimTable table, String message) {
+        Member first = frame.call().callers().stream()
+                .map(Position::member)
+                .findFirst()
+                .orElse(frame.member());
+        faults.add(
+                new WorkerFaults.Fault(
+                        Rule.EpochNotFromClaim,
+                        new Position(first, frame.root(code)),
+                        new Position(frame.member(), code.span()),
+                        model.sql().tableOf(table),
+                        message,
+                        "Commit the claim in a transaction of its own before the work begins, or take its epoch from a sequence."));
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.code.commit.goals;
 
 import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.interpreter.Goal;
@@ -10,6 +11,7 @@ import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.ClaimTable;
@@ -73,7 +75,7 @@ public final class WorkerFaults {
         if (declarations.claims().isEmpty()
                 || !member.hasBody()
                 || member.isCompiled()
-                || !model.effects().reachesCheck(member)) {
+                || !(model.effects().reachesCheck(member) || mayQueueClaim(member))) {
             return List.of();
         }
         return found.computeIfAbsent(
@@ -81,6 +83,16 @@ public final class WorkerFaults {
                 key -> Stream.concat(followUps(member), rolledBack(member))
                         .distinct()
                         .toList());
+    }
+
+    /** No call leads from a queue to the check of the thread that takes the claim. */
+    private boolean mayQueueClaim(Member member) {
+        if (!aboveLongClaims().contains(member)) {
+            return false;
+        }
+        TypedBody body = model.graph().body(member);
+        return body.syntax().calls().stream()
+                .anyMatch(call -> BackgroundWork.handsOverItem(body.owner(call), call.name()));
     }
 
     /** A caller with a transaction may still roll back, so the outermost one decides. */

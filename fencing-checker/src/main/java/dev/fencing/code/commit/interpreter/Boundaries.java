@@ -46,7 +46,9 @@ record Boundaries(Interpreter run) {
 
     /** Calls a method. If the call may or may not pass its bean's proxy, both ways are followed. */
     List<State.Result> enter(
-            Frame frame, Member method, Span at, Passage proxied, Tracked self, State state, Code code) {
+            Frame frame, Member method, Span at, Passage proxied, Tracked self, State state, Code body) {
+        Code code = (inner, object, start) ->
+                body.run(inner, object, run.tracker.loaded().advised(inner, method, start));
         ProxyAdvice advice = run.model.spring().advice(method);
         if (advice.isJdbiTransaction()) {
             return ofLibrary(
@@ -90,6 +92,7 @@ record Boundaries(Interpreter run) {
             return intercepted.run(frame, self, state);
         }
         TransactionRules rules = advice.transaction().get();
+        run.hooks.sites.managedBy(rules.manager());
         boolean isKnown = run.trustsWiring
                 || rules.manager()
                         .filter(run.model.spring().wiring()::isOwnManager)
@@ -145,6 +148,14 @@ record Boundaries(Interpreter run) {
                             .spring()
                             .wiring()
                             .propagations(frame.member(), frame.body().receiver(call.call()), run.trustsWiring);
+            if (run.trustsWiring) {
+                boolean isUntraced = run.model
+                        .spring()
+                        .wiring()
+                        .propagations(frame.member(), frame.body().receiver(call.call()), false)
+                        .contains(Propagation.UNKNOWN);
+                run.hooks.sites.managedBy(isUntraced ? Optional.empty() : Optional.of(""));
+            }
             return Optional.of(propagations.stream()
                     .sorted()
                     .flatMap(each -> ofSpring(frame, at, each, thrown -> true, name, entry, code).stream())

@@ -363,7 +363,16 @@ record ExpressionInterpreter(Interpreter run) {
                 frame,
                 access.span(),
                 frame.body().type(access),
-                run.tracker.rows().read(frame, access, whole, owner.with(value)));
+                run.tracker
+                        .rows()
+                        .read(
+                                frame,
+                                access,
+                                whole,
+                                run.tracker
+                                        .loaded()
+                                        .navigated(frame, access, owner.state())
+                                        .giving(value)));
     }
 
     private List<State.Result> created(Frame frame, Expression.New created, State state) {

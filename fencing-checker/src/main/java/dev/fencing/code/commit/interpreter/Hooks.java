@@ -23,6 +23,7 @@ final class Hooks {
 
     final SiteGoal sites;
     final OperandGoal operands;
+    final CallListener calls;
     final StatementListener statements;
     final ClaimResultListener claims;
     final SkippedCallListener skippedCalls;
@@ -36,6 +37,7 @@ final class Hooks {
     Hooks(Goal goal, ComparisonJudge listed) {
         sites = goal instanceof SiteGoal own ? own : new NoSites();
         operands = goal instanceof OperandGoal own ? own : (call, keys) -> {};
+        calls = goal instanceof CallListener own ? own : (call, state) -> {};
         statements = goal instanceof StatementListener own ? own : (statement, checked, result) -> result;
         claims = goal instanceof ClaimResultListener own ? own : result -> result;
         skippedCalls = goal instanceof SkippedCallListener own ? own : call -> {};

@@ -43,4 +43,10 @@ public interface SiteGoal extends Goal {
     default boolean trustsWiring() {
         return false;
     }
+
+    /**
+     * Tells a goal that trusts the wiring the manager of a transaction: its name, which is empty for the default one,
+     * or nothing if it is unknown.
+     */
+    default void managedBy(Optional<String> manager) {}
 }

@@ -128,6 +128,7 @@ record SourceCalls(Interpreter run) {
                 receiver,
                 arguments,
                 run.hooks.sites.sitesAt(frame.root(call), frame.body(), Optional.of(call)));
+        run.hooks.calls.calling(invocation, entry);
         if (frame.call().root().isEmpty()) {
             run.hooks.operands.called(invocation, run.keys);
         }
@@ -269,6 +270,7 @@ record SourceCalls(Interpreter run) {
                 invocation.operands(),
                 run.detached.escape(frame, invocation.arguments(), entry));
         state = run.handles.handOver(invocation, state);
+        state = run.tracker.loaded().advised(frame, target, state);
         boolean queries = run.model.has(target, Effect.DATABASE);
         run.skippedCallees += queries ? 1 : 0;
         if (run.followsRows && run.model.has(target, Effect.LOADS_JOBS)) {

@@ -10,6 +10,7 @@ import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the code that may put a job into a persistence context, and the callers that share their context with a method.
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>Any entity from which a job can be reached counts, whether the association is lazy or not. A needless "yes" can
- * only reject a lock. Code that is not among the known callers, such as an aspect, is not searched.
+ * only reject a lock. {@link ImplicitLoads} searches the code that is not among the known callers, such as an aspect.
  */
 public final class JobLoads {
     private record Question(Member member, boolean joins, boolean onlyClaims) {}
@@ -44,9 +46,17 @@ public final class JobLoads {
     private final Map<String, Boolean> leading = new HashMap<>();
     private final Map<Member, Boolean> inRequest = new HashMap<>();
     private final Map<Question, Optional<Position>> earlier = new HashMap<>();
+    private @Nullable ImplicitLoads implicit;
 
     JobLoads(TransactionModel model) {
         this.model = model;
+    }
+
+    public ImplicitLoads implicit() {
+        if (implicit == null) {
+            implicit = new ImplicitLoads(model);
+        }
+        return implicit;
     }
 
     public boolean isOfJpa(TypedBody body, Expression.Call call) {
@@ -74,7 +84,7 @@ public final class JobLoads {
                 .orElseGet(() -> model.sql().isStatement(body, call));
     }
 
-    private boolean leadsToJob(String type) {
+    boolean leadsToJob(String type) {
         ProgramIndex module = model.module();
         return leading.computeIfAbsent(
                 type,
@@ -108,10 +118,25 @@ public final class JobLoads {
     /** By default, Boot keeps one persistence context for a whole web request, on its thread. */
     public boolean mayBeInRequest(Member member) {
         return inRequest.computeIfAbsent(
-                member,
-                key -> onThread(member).stream()
-                        .anyMatch(each -> each.hasBody()
-                                && EntryPoints.of(model.graph()).of(each).equals(Optional.of(Start.REQUEST))));
+                member, key -> handlersAbove(member).findAny().isPresent());
+    }
+
+    /** Returns the request handlers that lead to a method, and keep one persistence context. */
+    Stream<Member> handlersAbove(Member member) {
+        return onThread(member).stream()
+                .filter(each ->
+                        each.hasBody() && EntryPoints.of(model.graph()).of(each).equals(Optional.of(Start.REQUEST)))
+                .filter(each ->
+                        !OpenInView.of(model.module()).isOff().test(each.in().file()) || opensContextItself());
+    }
+
+    private boolean opensContextItself() {
+        return model.module()
+                .shared(
+                        Boolean.class,
+                        "open in view",
+                        () -> RequestHandlers.OPEN_IN_VIEW.stream()
+                                .anyMatch(model.spring().wiring()::mentions));
     }
 
     /**
@@ -130,19 +155,23 @@ public final class JobLoads {
                                         && (model.mayBegin(link.caller()) || model.mayBeInTransaction(link.caller()))))
                         .flatMap(link -> {
                             TypedBody body = model.graph().body(link.caller());
-                            return body.syntax().calls().stream()
+                            Stream<Position> byCalls = body.syntax().calls().stream()
                                     .filter(call -> mayPrecede(body.syntax(), call, link.call()))
                                     .filter(call -> onlyClaims
                                             ? model.calleesAt(link.caller(), call)
                                                     .anyMatch(model.claimMethods()::areReachedFrom)
                                             : loads(body, call))
                                     .map(call -> new Position(link.caller(), call.span()));
+                            return onlyClaims
+                                    ? byCalls
+                                    : Stream.concat(byCalls, implicit().byAdvice(link.caller()).stream());
                         })
                         .findFirst());
     }
 
-    private boolean loads(TypedBody body, Expression.Call call) {
+    boolean loads(TypedBody body, Expression.Call call) {
         return mayLoad(body, call)
+                || implicit().navigates(body, call)
                 || model.calleesAt(body.member(), call).anyMatch(each -> model.has(each, Effect.LOADS_JOBS));
     }
 

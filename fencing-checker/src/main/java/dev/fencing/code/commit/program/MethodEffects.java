@@ -230,6 +230,8 @@ public final class MethodEffects {
     private Set<Effect> ofEntities(Member member) {
         TypedBody body = model.graph().body(member);
         return body.syntax().calls().stream().anyMatch(call -> model.jobLoads().mayLoad(body, call))
+                        || body.syntax().expressions().stream()
+                                .anyMatch(each -> model.jobLoads().implicit().navigates(body, each))
                 ? Set.of(Effect.LOADS_JOBS)
                 : Set.of();
     }

@@ -4,6 +4,7 @@ import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.program.ImplicitLoads;
 import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Invocation;
@@ -14,11 +15,14 @@ import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.orm.PersistenceContextCalls;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.table.TableName;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -51,7 +55,47 @@ public final class LoadedJobs {
         return count;
     }
 
+    /** Returns the state in which the first method starts, after what its web request has loaded. */
+    public State atStart(Frame frame) {
+        return addImplicit(frame, loads -> loads.byRequest(frame.member()), State.START);
+    }
+
+    /** Returns the state after the advice that precedes a method. */
+    public State advised(Frame frame, Member method, State state) {
+        return addImplicit(frame, loads -> loads.byAdvice(method), state);
+    }
+
+    /** Returns the state after a field or a getter has been read, which may be an association. */
+    public State navigated(Frame frame, Expression access, State state) {
+        return run.followsRows && run.model.jobLoads().implicit().navigates(frame.body(), access)
+                ? add(frame, access.span(), Mark.Loaded.How.IMPLICITLY, state)
+                : state;
+    }
+
+    /** Returns the state after a query has locked a job. It does not lock those of the eager associations. */
+    State locked(Invocation query, State before) {
+        State state = add(query.frame(), query.span(), Mark.Loaded.How.LOCKED, before);
+        return run.model
+                        .jobLoads()
+                        .implicit()
+                        .bringsOtherJobs(query.type().content().name())
+                ? add(query.frame(), query.span(), Mark.Loaded.How.IMPLICITLY, state)
+                : state;
+    }
+
+    private State addImplicit(Frame frame, Function<ImplicitLoads, Optional<Position>> search, State state) {
+        return run.followsRows
+                ? search.apply(run.model.jobLoads().implicit())
+                        .map(at -> add(frame, at, Mark.Loaded.How.IMPLICITLY, state))
+                        .orElse(state)
+                : state;
+    }
+
     public State add(Frame frame, Span at, Mark.Loaded.How how, State state) {
+        return add(frame, new Position(frame.member(), at), how, state);
+    }
+
+    private State add(Frame frame, Position at, Mark.Loaded.How how, State state) {
         if (!run.followsRows) {
             return state;
         }
@@ -61,7 +105,7 @@ public final class LoadedJobs {
         if (state.marks().contains(mark) || (state.on(context).isEmpty() && !outlives(context, how))) {
             return state;
         }
-        places.put(how, new Position(frame.member(), at));
+        places.put(how, at);
         return state.marked(mark);
     }
 

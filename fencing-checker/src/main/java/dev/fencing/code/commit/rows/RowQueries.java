@@ -208,9 +208,7 @@ public final class RowQueries {
             return List.of(
                     entity.isEmpty()
                             ? result
-                            : run.loaded
-                                    .add(call.frame(), call.span(), Mark.Loaded.How.LOCKED, result.state())
-                                    .giving(result.value()));
+                            : run.loaded.locked(call, result.state()).giving(result.value()));
         }
         RowMapping mapping = entity.orElseGet(() -> ReadColumns.of(run.model, call, read));
         ExecutedSql.Sql text = statement.texts().get(0);
@@ -246,7 +244,9 @@ public final class RowQueries {
         Optional<Gap> stale = !source.isManaged()
                 ? Optional.empty()
                 : statement.connection().equals(call.frame().scope().context())
-                        ? run.loaded.before(statement.connection(), !source.isCurrent(), result.state())
+                        ? run.loaded
+                                .before(statement.connection(), !source.isCurrent(), result.state())
+                                .or(() -> extendedContext(call))
                         : Optional.of(Gap.OTHER_CONNECTION);
         State state = run.rows.lock(
                 row,
@@ -256,8 +256,14 @@ public final class RowQueries {
                 stale.map(known::spoiled).orElse(known),
                 result.state());
         doubt = RowGaps.UNKNOWN_ENTITY;
-        return (source.isManaged() ? run.loaded.add(call.frame(), call.span(), Mark.Loaded.How.LOCKED, state) : state)
+        return (source.isManaged() ? run.loaded.locked(call, state) : state)
                 .giving(source.isManaged() || source.isCurrent() ? valueOf(row, result.value()) : result.value());
+    }
+
+    private Optional<Gap> extendedContext(Invocation query) {
+        return run.model.jobLoads().implicit().isInExtendedContext(query.frame().member(), query.call())
+                ? Optional.of(RowGaps.extendedContext(query.position()))
+                : Optional.empty();
     }
 
     private int number(Sent statement, RowSource source) {

@@ -79,6 +79,17 @@ final class Aspects {
                 .toList();
     }
 
+    /** Whether some advice may run code before a method, whether or not it interferes. */
+    static boolean mayPrecede(CallGraph graph, Member advice, Pointcuts method) {
+        return advice.method().annotations().stream()
+                .filter(each -> SpringTransactions.advisesBefore(Names.simple(each.type())))
+                .map(each -> graph.module().strings(each, "value", advice.in()))
+                .anyMatch(texts -> texts.isEmpty()
+                        || texts.stream()
+                                .anyMatch(text ->
+                                        method.maySelect(new Pointcuts.Definition(text, new Scope(graph, advice)))));
+    }
+
     private void read(Member member) {
         BodySyntax syntax = graph.body(member).syntax();
         Method method = member.method();

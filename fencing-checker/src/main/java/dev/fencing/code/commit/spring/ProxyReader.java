@@ -10,6 +10,7 @@ import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.library.Pointcuts;
 import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.ThreadTransactions;
@@ -88,6 +89,14 @@ final class ProxyReader {
                 boundary.doubt().or(() -> advice.stream().findFirst().map(each -> Gap.advised(each.in(), method)));
         return new ProxyAdvice(
                 boundary.rules(), isJdbiTransaction, isAsynchronous, isInterceptedOutside, isInterceptedInside, doubt);
+    }
+
+    boolean mayFollow(Member advice) {
+        return Aspects.mayPrecede(
+                graph,
+                advice,
+                new Pointcuts(new AdvisedMethods(graph)
+                        .of(method, classes, simpleNames().toList())));
     }
 
     private Boundary boundary() {

@@ -2,6 +2,7 @@ package dev.fencing.code.commit.spring;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.resolve.Member;
@@ -33,6 +34,12 @@ public final class SpringModel {
     public ProxyAdvice advice(Member method) {
         Aspects aspects = graph.module().shared(Aspects.class, "", () -> new Aspects(graph));
         return advice.computeIfAbsent(method, key -> new ProxyReader(graph, method).read(aspects));
+    }
+
+    /** Whether a method of an aspect may run before another method. */
+    public boolean mayPrecede(Member advice, Member method) {
+        return (sql.declared().isDeclaration(method) || Components.of(graph).mayIntercept(method))
+                && new ProxyReader(graph, method).mayFollow(advice);
     }
 
     /** Whether a call passes a proxy that matters. */

@@ -67,6 +67,14 @@ public record TransactionRules(
 
     private boolean isNamed(Thrown thrown, String name) {
         return thrown.supertypes(module).stream()
-                .anyMatch(type -> Names.simple(type).contains(name) || (type.startsWith("java.") && type.equals(name)));
+                .anyMatch(type -> binaryName(type).contains(name));
+    }
+
+    /** Spring matches a part of {@link Class#getName}, in which a dollar sign precedes the name of a nested class. */
+    private String binaryName(String type) {
+        String outer = Names.parent(type);
+        return !outer.isEmpty() && module.signature(outer).isPresent()
+                ? binaryName(outer) + "$" + Names.simple(type)
+                : type;
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.TemplateSettings;
 import dev.fencing.code.execution.TransactionalAnnotation;
@@ -234,7 +235,8 @@ public final class Wiring {
                     || (all.isEmpty()
                             ? name.equals(SpringTransactions.DEFAULT_MANAGER)
                             : chosen.stream()
-                                    .allMatch(each -> each.method().name().equals(name)));
+                                    .allMatch(each ->
+                                            Components.namesOf(module, each).contains(name)));
             boolean isAmbiguous = !all.isEmpty() && chosen.size() != 1;
             if (!isDefault || isAmbiguous) {
                 return false;
@@ -243,6 +245,17 @@ public final class Wiring {
                     && !isPoolReplaced()
                     && SpringTransactions.MANAGER_SETTINGS.stream().noneMatch(this::mentions);
         });
+    }
+
+    /** Whether the sources show that the manager of a name is created on a second pool. */
+    public boolean isSecondManager(String name) {
+        return ask(
+                "second manager",
+                name,
+                () -> beans.stream()
+                        .filter(each -> Components.namesOf(module, each).contains(name))
+                        .flatMap(graph::results)
+                        .anyMatch(each -> PoolTracer.of(graph).origins(each).isEmpty()));
     }
 
     private boolean isCreatedOnOwnPool(Mention manager) {

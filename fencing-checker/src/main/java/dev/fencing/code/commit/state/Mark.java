@@ -14,6 +14,8 @@ public sealed interface Mark {
         public enum How {
             /** A query for the job, or its claim, has loaded it. */
             ITSELF,
+            /** The sources show an aspect, a step of the web request or an association that loads jobs. */
+            IMPLICITLY,
             /** Other code may have, as through an association. */
             POSSIBLY,
             /** It is up to date for as long as its lock lasts. */

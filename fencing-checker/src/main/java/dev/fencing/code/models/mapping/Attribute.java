@@ -118,4 +118,15 @@ public record Attribute(
         return Stream.of("ManyToOne", "OneToOne", "OneToMany", "ManyToMany", "ElementCollection")
                 .anyMatch(each -> annotation(each).isPresent());
     }
+
+    /** Whether it leads to rows that are loaded together with its owner. */
+    public boolean isEager() {
+        List<String> settings =
+                annotations.stream().flatMap(each -> constants(each).stream()).toList();
+        return settings.contains("EAGER")
+                || settings.contains("JOIN")
+                || (isAssociation()
+                        && !isCollection
+                        && (isInverse() || annotation("NotFound").isPresent() || !settings.contains("LAZY")));
+    }
 }

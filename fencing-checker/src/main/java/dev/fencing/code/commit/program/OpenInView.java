@@ -1,0 +1,22 @@
+package dev.fencing.code.commit.program;
+
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.SourceFile;
+import java.util.function.Predicate;
+
+/**
+ * What a build knows about {@code spring.jpa.open-in-view}.
+ *
+ * @param isOff whether it is off in every profile of the applications that run a file
+ */
+public record OpenInView(Predicate<SourceFile> isOff) {
+
+    /** Sets it for a program, before that is checked. The first call decides. */
+    public void applyTo(ProgramIndex module) {
+        module.shared(OpenInView.class, "", () -> this);
+    }
+
+    static OpenInView of(ProgramIndex module) {
+        return module.shared(OpenInView.class, "", () -> new OpenInView(file -> false));
+    }
+}
