@@ -1,62 +1,53 @@
 package dev.fencing.code.library;
 
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Collections, optionals, streams, pages and queries: library types that hold other objects. */
 public final class Containers {
 
-    private static final Pattern SYNCHRONOUS = Pattern.compile(
+    private static final NamePattern SYNCHRONOUS = new NamePattern(
             "(?:(?:java|javax|jakarta|org\\.springframework\\.data|org\\.hibernate|com\\.google\\.common|com\\.querydsl)\\.[\\w.]*"
                     + "|io\\.quarkus\\.hibernate\\.orm\\.panache\\.Panache"
                     + "|Array|Linked|Hash|LinkedHash|Tree|Sorted|Int|Long|Map\\.|Typed)?"
                     + "(?:Lists?|Set|Map|Entry|Queue|Deque|Collections?|Collectors|Comparator|Arrays|Iterable|Iterator|Optional"
                     + "|Stream|StreamSupport|Streamable|Page|Slice|Window|Query)|org\\.springframework\\.batch\\..*\\.Chunk");
-    private static final Pattern DEFERRED = Pattern.compile(
+    private static final NamePattern DEFERRED = new NamePattern(
             "java\\..*(?:Future|Stage|Supplier|Function|Reference|ThreadLocal)|(?:javax|jakarta|org\\.springframework)\\..*\\.(?:Object)?Provider");
-    private static final Pattern ELEMENT = Pattern.compile(
+    private static final NamePattern ELEMENT = new NamePattern(
             "(?:get|remove|poll|peek)(?:First|Last)?|getOrDefault|getValue|getObject|getIfAvailable|compute\\w*|next|previous|pop|take|element|first|last"
                     + "|orElse\\w*|join|apply|getSingleResult\\w*|uniqueResult|firstResult|singleResult|fetchOne|fetchSingle|fetchAny|getAcquire|getPlain|getNow|getIfUnique|call|block|fetchFirst");
-    private static final Pattern MUTATOR = Pattern.compile(
+    private static final NamePattern MUTATOR = new NamePattern(
             "(?:add|remove|put|poll|offer|compute|replace|retain|set)(?:[A-Z]\\w*)?|clear|merge|push|pop|fill");
-    private static final Pattern KEEPER = Pattern.compile(
+    private static final NamePattern KEEPER = new NamePattern(
             "(?:add|put|offer|compute|replace|set|complete)(?:[A-Z]\\w*)?|\\w+(?:AndSet|AndGet|AndUpdate)|lazySet|merge|push|fill|transfer|(?:array)?copy");
-    private static final Pattern LOOKUP = Pattern.compile("get|getOrDefault|(?:remove|retain|contains)\\w*");
+    private static final NamePattern LOOKUP = new NamePattern("get|getOrDefault|(?:remove|retain|contains)\\w*");
     private static final Set<String> REORDERING = Set.of("sort", "reverse", "shuffle", "swap", "rotate");
     private static final Set<String> VIEWS =
             Set.of("iterator", "listIterator", "subList", "reversed", "values", "keySet", "entrySet");
 
     /** Without a class path, a wildcard import leaves a name unqualified. */
-    private static final Pattern VALUES =
-            Pattern.compile("boolean|byte|char|short|int|long|float|double|java\\.(?:math|time)\\..*"
+    private static final NamePattern VALUES =
+            new NamePattern("boolean|byte|char|short|int|long|float|double|java\\.(?:math|time)\\..*"
                     + "|(?:java\\.(?:lang|util)\\.)?(?:String|Boolean|Short|Integer|Long|Float|Double|Math|UUID|Date|Locale|Currency)"
                     + "|BigDecimal|BigInteger|Clock|Instant|Duration|(?:Local|Offset|Zoned)(?:Date|Time|DateTime)");
 
-    /** The type of every expression is tested, and the patterns are slow. */
-    private static final Map<String, Boolean> KNOWN = new ConcurrentHashMap<>();
+    private static final NamePattern TAKES_ELEMENT = new NamePattern("entry|singleton.*|orElse|getOrDefault|<init>");
 
     private Containers() {}
 
     /** Whether a type is a number, time, string or the like, which neither holds nor returns other objects. */
     public static boolean isValue(String type) {
-        return VALUES.matcher(type).matches();
+        return VALUES.matches(type);
     }
 
     public static boolean isContainer(String type) {
-        return type.endsWith("[]")
-                || (!type.isEmpty()
-                        && KNOWN.computeIfAbsent(
-                                type,
-                                key -> isSynchronous(key)
-                                        || DEFERRED.matcher(key).matches()));
+        return type.endsWith("[]") || isSynchronous(type) || DEFERRED.matches(type);
     }
 
     /** Whether the methods of the type run their callbacks on the calling thread, unless a stream is parallel. */
     public static boolean isSynchronous(String type) {
-        return SYNCHRONOUS.matcher(type).matches();
+        return SYNCHRONOUS.matches(type);
     }
 
     /** Whether the constructor of a type takes the elements of a collection, rather than keeping the collection. */
@@ -65,7 +56,7 @@ public final class Containers {
     }
 
     public static boolean returnsElement(String method, int arguments) {
-        return ELEMENT.matcher(method).matches() && !(method.equals("peek") && arguments > 0);
+        return ELEMENT.matches(method) && !(method.equals("peek") && arguments > 0);
     }
 
     /** Whether a method that returns an element may return its last argument, or the result of that callback. */
@@ -123,19 +114,17 @@ public final class Containers {
     }
 
     public static boolean mutates(String method) {
-        return MUTATOR.matcher(method).matches();
+        return MUTATOR.matches(method);
     }
 
     /** Whether an argument of the method may afterwards be in its receiver or, if it is static, in another argument. */
     public static boolean keepsArgument(String method) {
-        return KEEPER.matcher(method).matches();
+        return KEEPER.matches(method);
     }
 
     /** Whether a lambda that is passed to the method may be an element, rather than a callback. */
     public static boolean takesElement(String method) {
-        return stores(method)
-                || Callbacks.wraps(method)
-                || method.matches("entry|singleton.*|orElse|getOrDefault|<init>");
+        return stores(method) || Callbacks.wraps(method) || TAKES_ELEMENT.matches(method);
     }
 
     /** Whether the method copies the contents of its receiver into an argument. */
@@ -145,7 +134,7 @@ public final class Containers {
 
     /** Whether an argument only selects elements. */
     public static boolean looksUp(String method, int position) {
-        return position == 0 && LOOKUP.matcher(method).matches();
+        return position == 0 && LOOKUP.matches(method);
     }
 
     public static boolean isKeyed(String type) {

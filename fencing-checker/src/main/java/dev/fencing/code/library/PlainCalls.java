@@ -2,7 +2,6 @@ package dev.fencing.code.library;
 
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** What a proof may assume about the JDK and about common helpers: what they return, keep and throw. */
 public final class PlainCalls {
@@ -14,16 +13,21 @@ public final class PlainCalls {
         EMPTY
     }
 
-    private static final Pattern OWN_EXCEPTIONS = Pattern.compile(
+    private static final NamePattern OWN_EXCEPTIONS = new NamePattern(
             "(org\\.springframework\\.(jdbc|data)|jakarta\\.persistence|javax\\.persistence|org\\.jooq|org\\.jdbi|org\\.slf4j|java\\.sql)\\..*"
                     + "|java\\.lang\\.(StringBuilder|System|\\w*Exception)|java\\.util\\.Objects"
                     + "|org\\.springframework\\.util\\.(Assert|(String|Collection|Object)Utils)");
-    private static final Pattern ASSERTIONS = Pattern.compile(
+    private static final NamePattern ASSERTIONS = new NamePattern(
             "org\\.springframework\\.util\\.Assert|com\\.google\\.common\\.base\\.(Preconditions|Verify)|org\\.apache\\.commons\\.lang3\\.Validate|java\\.util\\.Objects");
 
-    private static final Pattern LAZY = Pattern.compile(".*(Stream|Iterator|Iterable|Comparator)");
-    private static final Pattern BAD_VALUES =
-            Pattern.compile("java\\.(lang|util|time|time\\.format)\\.(?!Runtime|IllegalState)\\w+Exception");
+    private static final NamePattern LAZY = new NamePattern(".*(Stream|Iterator|Iterable|Comparator)");
+    private static final NamePattern BAD_VALUES =
+            new NamePattern("java\\.(lang|util|time|time\\.format)\\.(?!Runtime|IllegalState)\\w+Exception");
+    private static final NamePattern SNEAKY =
+            new NamePattern("sneak\\w*|rethrow|throwException|throwAsUnchecked\\w*|asRuntimeException");
+    private static final NamePattern BUILDS = new NamePattern("append|bind\\w*|params?|with\\p{Lu}\\w*");
+    private static final NamePattern ENDS_STREAM =
+            new NamePattern("forEach\\w*|to(List|Array)|collect|count|sum|reduce|min|max|find\\w+|\\w+Match");
 
     private PlainCalls() {}
 
@@ -31,7 +35,7 @@ public final class PlainCalls {
      * Whether the methods of a type throw only what they declare, and run no code of the application unless given some.
      */
     public static boolean throwsOnlyItsOwn(String type) {
-        return OWN_EXCEPTIONS.matcher(type).matches()
+        return OWN_EXCEPTIONS.matches(type)
                 || Containers.isValue(type)
                 || (Containers.isSynchronous(type) && !isLazy(type));
     }
@@ -43,24 +47,24 @@ public final class PlainCalls {
 
     /** Whether reading an object of a type may run any code. */
     public static boolean isLazy(String type) {
-        return LAZY.matcher(type).matches();
+        return LAZY.matches(type);
     }
 
     /**
      * Whether an exception is one by which the JDK rejects a value. A library may report anything as an illegal state.
      */
     public static boolean isOfBadValue(String exception) {
-        return BAD_VALUES.matcher(exception).matches();
+        return BAD_VALUES.matches(exception);
     }
 
     /** Whether a library's method is known to throw checked exceptions that it does not declare. */
     public static boolean throwsSneakily(String method) {
-        return method.matches("sneak\\w*|rethrow|throwException|throwAsUnchecked\\w*|asRuntimeException");
+        return SNEAKY.matches(method);
     }
 
     /** Returns the first argument for which a method throws. */
     public static Optional<Refused> refusedBy(String type, String method) {
-        if (!ASSERTIONS.matcher(type).matches()) {
+        if (!ASSERTIONS.matches(type)) {
             return Optional.empty();
         } else if (Callbacks.asserts(method)) {
             return Optional.of(Refused.FALSE);
@@ -77,7 +81,7 @@ public final class PlainCalls {
 
     /** Whether a method keeps its arguments in its receiver, even if it returns a value. */
     public static boolean stores(String method) {
-        return Containers.mutates(method) || method.matches("append|bind\\w*|params?|with\\p{Lu}\\w*");
+        return Containers.mutates(method) || BUILDS.matches(method);
     }
 
     /** Whether the static methods of a type give another value than their argument, rather than another form of it. */
@@ -119,7 +123,7 @@ public final class PlainCalls {
     }
 
     public static boolean endsStream(String method) {
-        return method.matches("forEach\\w*|to(List|Array)|collect|count|sum|reduce|min|max|find\\w+|\\w+Match");
+        return ENDS_STREAM.matches(method);
     }
 
     /** Whether a method calls its first callback only for the elements that there are. */

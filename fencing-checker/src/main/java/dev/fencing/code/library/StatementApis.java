@@ -2,7 +2,6 @@ package dev.fencing.code.library;
 
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** How the database libraries run statements on connections. */
 public final class StatementApis {
@@ -11,16 +10,22 @@ public final class StatementApis {
     public static final String BATCH_EXECUTOR = "ExecutorType.BATCH";
 
     private static final String SPRING_JDBC = "org.springframework.jdbc.";
-    private static final Pattern SESSION = Pattern.compile(
+    private static final NamePattern SESSION = new NamePattern(
             "(jakarta|javax)\\.persistence\\.EntityManager|org\\.hibernate\\.(Stateless)?Session|org\\.apache\\.ibatis\\.session\\.SqlSession");
-    private static final Pattern CONNECTION =
-            Pattern.compile("java\\.sql\\.Connection|org\\.(jdbi\\.v3\\.core|skife\\.jdbi\\.v2)\\.Handle");
-    private static final Pattern CONTROLLED = Pattern.compile(
+    private static final NamePattern CONNECTION =
+            new NamePattern("java\\.sql\\.Connection|org\\.(jdbi\\.v3\\.core|skife\\.jdbi\\.v2)\\.Handle");
+    private static final NamePattern CONTROLLED = new NamePattern(
             "(java\\.sql|jakarta|javax|org\\.(hibernate|jdbi|skife|jooq|apache\\.ibatis|mybatis|springframework\\.(transaction|jdbc|orm))|dev\\.fencing)\\..*");
-    private static final Pattern CONTROLS = Pattern.compile(
+    private static final NamePattern CONTROLS = new NamePattern(
             "commit|rollback\\w*|setAutoCommit|begin\\w*|abort|startTransaction|(in|use)Transaction|transaction(Result)?"
                     + "|prepareCall|create(Named)?StoredProcedure\\w+|create(Call|Script)|executeSqlScript");
-    private static final Pattern SWITCHES = Pattern.compile("getTransaction|suspend|resume|unbindResource\\w*");
+    private static final NamePattern SWITCHES = new NamePattern("getTransaction|suspend|resume|unbindResource\\w*");
+    private static final NamePattern MAY_EXECUTE =
+            new NamePattern("(execute|update|query|fetch|map|list|get\\w*Result)\\w*");
+    private static final NamePattern CALLS_PROCEDURE = new NamePattern("execute\\w*|call");
+    private static final NamePattern OPENS_SESSION = new NamePattern("createEntityManager|open(Stateless)?Session");
+    private static final NamePattern JDBI =
+            new NamePattern("org\\.(jdbi\\.v3\\.core\\.Jdbi|skife\\.jdbi\\.v2\\.I?DBI)");
 
     private StatementApis() {}
 
@@ -35,14 +40,14 @@ public final class StatementApis {
 
     /** Whether a method that has no operation sends a statement that the library generates. */
     public static boolean sends(String type, String method) {
-        return (SESSION.matcher(type).matches() && method.matches("find|get|load|flush|lock|refresh"))
+        return (SESSION.matches(type) && method.matches("find|get|load|flush|lock|refresh"))
                 || LibraryTypes.takesStatementId(type, method)
                 || (type.startsWith(SPRING_JDBC + "core.simple.") && method.startsWith("execute"));
     }
 
     /** Whether a method of a type that is not known may execute a statement. */
     public static boolean mayExecute(String method) {
-        return method.matches("(execute|update|query|fetch|map|list|get\\w*Result)\\w*");
+        return MAY_EXECUTE.matches(method);
     }
 
     /** Whether the SQL of a call may be any, if none is known for it. */
@@ -54,14 +59,13 @@ public final class StatementApis {
 
     /** Whether a method begins or ends a transaction, or runs a procedure or script, which may. */
     public static boolean controls(List<String> types, String method) {
-        return (CONTROLS.matcher(method).matches()
-                        && types.stream()
-                                .anyMatch(type -> CONTROLLED.matcher(type).matches() || !type.contains(".")))
-                || (method.matches("execute\\w*|call")
+        return (CONTROLS.matches(method)
+                        && types.stream().anyMatch(type -> CONTROLLED.matches(type) || !type.contains(".")))
+                || (CALLS_PROCEDURE.matches(method)
                         && types.stream()
                                 .anyMatch(
                                         type -> type.endsWith(".SimpleJdbcCall") || type.endsWith(".StoredProcedure")))
-                || (SWITCHES.matcher(method).matches()
+                || (SWITCHES.matches(method)
                         && types.stream()
                                 .anyMatch(type ->
                                         type.endsWith("TransactionManager") || type.endsWith("SynchronizationManager")))
@@ -98,12 +102,12 @@ public final class StatementApis {
 
     /** Whether an object of a type keeps one connection, even between transactions. */
     public static boolean keepsConnection(String type) {
-        return CONNECTION.matcher(type).matches();
+        return CONNECTION.matches(type);
     }
 
     /** Whether a method returns a connection or session that Spring does not manage. */
     public static boolean opensConnection(String type, String method) {
-        return method.matches("createEntityManager|open(Stateless)?Session")
+        return OPENS_SESSION.matches(method)
                 || (method.equals("getConnection")
                         && (type.endsWith("DataSource") || type.equals("java.sql.DriverManager")))
                 || (method.equals("open") && hasOwnConnections(type));
@@ -116,7 +120,7 @@ public final class StatementApis {
 
     /** Whether the statements of a type never join Spring's transaction by themselves. */
     public static boolean hasOwnConnections(String type) {
-        return type.matches("org\\.(jdbi\\.v3\\.core\\.Jdbi|skife\\.jdbi\\.v2\\.I?DBI)") || keepsConnection(type);
+        return JDBI.matches(type) || keepsConnection(type);
     }
 
     /** Whether a method returns the connection of Spring's transaction. */

@@ -48,6 +48,7 @@ public final class UnlockedReadCheck {
     private final MethodSummaries summaries;
     private final Fixpoint<Callee, RowAccess> ofCallees = new Fixpoint<>(this::accessesIn);
     private final Fixpoint<TaintedCall, Boolean> storing = new Fixpoint<>(call -> Set.of(storesArgument(call)));
+    private final Fixpoint<Callee, Boolean> updating = new Fixpoint<>(this::mayStoreIn);
 
     public UnlockedReadCheck(OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries) {
         this.declarations = orm.declarations();
@@ -59,7 +60,7 @@ public final class UnlockedReadCheck {
     public List<Problem> check(MethodState body) {
         boolean writes = body.place().permission() instanceof Permission.FencedWrite
                 || body.calls().values().stream().anyMatch(summaries::sharesClaim);
-        if (!writes || body.code().isEmpty()) {
+        if (!writes || body.code().isEmpty() || !mayStore(body)) {
             return List.of();
         }
         List<Problem> problems = new ArrayList<>();
@@ -87,6 +88,29 @@ public final class UnlockedReadCheck {
             }
         }
         return problems;
+    }
+
+    /**
+     * Whether {@link #stores} can find a call for any value. This evaluates only the callees that share the claim,
+     * while the search for reads evaluates all.
+     */
+    private boolean mayStore(MethodState body) {
+        return body.callsInOrder().stream()
+                .anyMatch(call -> storesValues(direct(body, call).stream())
+                        || body.site(call)
+                                .filter(summaries::sharesClaim)
+                                .flatMap(CallSite::callee)
+                                .filter(callee -> storesValues(annotated(body, callee))
+                                        || updating.get(callee).contains(true))
+                                .isPresent());
+    }
+
+    private Set<Boolean> mayStoreIn(Callee callee) {
+        return Set.of(summaries.bodies(callee).stream().anyMatch(this::mayStore));
+    }
+
+    private static boolean storesValues(Stream<RowAccess> accesses) {
+        return accesses.anyMatch(access -> !access.stored().isEmpty());
     }
 
     /**

@@ -1,9 +1,11 @@
 package dev.fencing.code.commit.claimcheck;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.commit.state.Identity;
 import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -22,6 +24,21 @@ public final class BuiltObjects {
         return fields.getOrDefault(step, whole.then(step));
     }
 
+    /** Returns a copy of the fields that can be read through some values, by the origins of their objects. */
+    public Map<Integer, Map<Identity.Step, Identity>> reachableFrom(List<Tracked> values) {
+        Map<Integer, Map<Identity.Step, Identity>> found = new HashMap<>();
+        Worklist<Identity> names = Worklist.of(
+                values.stream().flatMap(each -> each.identity().stream()).toList());
+        for (Identity name : names) {
+            Map<Identity.Step, Identity> fields = built.get(name.origin());
+            if (fields != null) {
+                found.put(name.origin(), Map.copyOf(fields));
+                fields.values().forEach(names::add);
+            }
+        }
+        return found;
+    }
+
     /** A field that two paths fill differently has neither of their values. */
     void fill(int place, KnownField field, Tracked value) {
         Identity unknown = Identity.at(-place);
@@ -34,8 +51,8 @@ public final class BuiltObjects {
 
     /** Whether a value, or a field of the object that it comes from, was obtained at a place. */
     boolean dependsOn(Identity value, int place) {
+        Map<Identity.Step, Identity> fields = built.get(value.origin());
         return value.dependsOn(place)
-                || built.getOrDefault(value.origin(), Map.of()).values().stream()
-                        .anyMatch(field -> field.dependsOn(place));
+                || (fields != null && fields.values().stream().anyMatch(field -> field.dependsOn(place)));
     }
 }

@@ -30,6 +30,9 @@ public final class CallStack {
     private final Map<CodePlace, Integer> places = new HashMap<>();
     private final List<Member> active = new ArrayList<>();
 
+    /** The context of each place, by its number. */
+    private final List<Integer> contexts = new ArrayList<>(List.of(0));
+
     public CallStack(TransactionModel model, Member first) {
         this.model = model;
         this.first = first;
@@ -71,11 +74,26 @@ public final class CallStack {
 
     /** Numbers a place in the code, separately for each chain of calls that leads there. */
     public int place(Frame frame, Span at) {
-        return places.computeIfAbsent(new CodePlace(frame.context(), at, null), key -> places.size() + 1);
+        return places.computeIfAbsent(new CodePlace(frame.context(), at, null), this::number);
     }
 
     /** The same for one of several things at that place, such as the methods that a call may run. */
     public int place(Frame frame, Span at, Object target) {
-        return places.computeIfAbsent(new CodePlace(frame.context(), at, target), key -> places.size() + 1);
+        return places.computeIfAbsent(new CodePlace(frame.context(), at, target), this::number);
+    }
+
+    /** Whether a place is in the code that a call runs, or in its callees. */
+    public boolean isBelow(int place, int call) {
+        int at = place;
+        // A context is numbered before its places.
+        while (at > call) {
+            at = contexts.get(at);
+        }
+        return at == call;
+    }
+
+    private int number(CodePlace place) {
+        contexts.add(place.context());
+        return contexts.size() - 1;
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.claimcheck;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.program.TransactionModel;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -42,6 +44,9 @@ public final class ClaimKeys {
 
     /** What the callers of the first method must show: that these are the key and the epoch of one claim. */
     public record Pairing(Column column, Operand key, Operand epoch) {}
+
+    /** What is known at one time. Batches and rows are only ever added, so their numbers stand for them. */
+    public record Snapshot(Map<ClaimId, Set<Identity>> claimedBy, int batches, int rows) {}
 
     private final TransactionModel model;
     private final BuiltObjects built;
@@ -75,7 +80,7 @@ public final class ClaimKeys {
     }
 
     public void claimed(Set<ClaimId> claims, List<Tracked> arguments) {
-        claims.forEach(claim -> claimedBy.put(
+        claims.forEach(claim -> setArguments(
                 claim,
                 arguments.stream().flatMap(each -> each.identity().stream()).collect(Collectors.toSet())));
     }
@@ -87,7 +92,28 @@ public final class ClaimKeys {
 
     /** Notes that a claim is one of those that a call has returned together. */
     public void taken(ClaimId claim, Set<ClaimId> from) {
-        claimedBy.put(claim, argumentsOf(from));
+        setArguments(claim, argumentsOf(from));
+    }
+
+    private void setArguments(ClaimId claim, Set<Identity> arguments) {
+        claimedBy.compute(claim, (key, old) -> arguments.isEmpty() ? null : arguments);
+    }
+
+    /**
+     * Returns what concerns some code: the claims that it is given, those that it makes, and those whose keys it
+     * renews. {@code isOwn} selects its places.
+     */
+    public Snapshot snapshot(Set<ClaimId> given, IntPredicate isOwn) {
+        Budget.spend(claimedBy.size());
+        Map<ClaimId, Set<Identity>> found = new HashMap<>();
+        claimedBy.forEach((claim, arguments) -> {
+            if (given.contains(claim)
+                    || isOwn.test(claim.origin())
+                    || arguments.stream().anyMatch(each -> each.dependsOnAny(isOwn))) {
+                found.put(claim, arguments);
+            }
+        });
+        return new Snapshot(found, batches.size(), rows.size());
     }
 
     /** Once a variable holds the next key, the claim that was made with the previous one no longer belongs to it. */

@@ -62,6 +62,11 @@ public final class OwnClaims {
         return grantsClaim && statement.belongsToClaim() && hasNoEarlierClaim();
     }
 
+    /** Returns a number that grows with each further claim that a statement makes. */
+    public int count() {
+        return made.size();
+    }
+
     private boolean hasNoEarlierClaim() {
         return model.claimMethods().isFirstClaim(stack.first())
                 && stack.active().stream().allMatch(model.claimMethods()::hasOneClaim);

@@ -58,6 +58,7 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
     private final Function<Member, Map<Span, HeldRows.Change>> changes;
     private final Set<Written> written = new LinkedHashSet<>();
     private final Map<Site, Set<String>> stored = new HashMap<>();
+    private final Set<Site> failed = new HashSet<>();
     private @Nullable Gap ofClaim;
     private @Nullable Gap flaw;
 
@@ -189,6 +190,17 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
     @Override
     public void written(RowSource source, LockedRow row) {
         written.add(new Written(source, row));
+    }
+
+    @Override
+    public void fail(Site site, Gap fault) {
+        failed.add(site);
+        super.fail(site, fault);
+    }
+
+    @Override
+    public boolean hasFailed(Site site) {
+        return failed.contains(site);
     }
 
     @Override

@@ -99,10 +99,7 @@ final class MissedChecks implements Goal, MissListener, StatementListener, GapLi
                         .isPresent()) {
             return result.state();
         }
-        State state = result.state();
-        for (ClaimId claim : claims) {
-            state = state.marked(new Mark.Missed(claim));
-        }
+        State state = result.state().withMissed(claims, true);
         for (Transaction.Pending earlier :
                 state.on(connection).stream().flatMap(Transaction::unchecked).toList()) {
             if (!Collections.disjoint(earlier.unchecked(), claims)) {
@@ -114,8 +111,7 @@ final class MissedChecks implements Goal, MissListener, StatementListener, GapLi
 
     @Override
     public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
-        State state =
-                result.state().unmarked(mark -> mark instanceof Mark.Missed missed && checked.contains(missed.claim()));
+        State state = result.state().withMissed(checked, false);
         return enqueuedIn(statement)
                 .map(table -> enqueue(statement, table, state))
                 .orElse(state)
@@ -152,7 +148,7 @@ final class MissedChecks implements Goal, MissListener, StatementListener, GapLi
         Set<ClaimId> claims = new SiteExecution(
                         call.frame(), site.root(), site.at(), statement.connection(), Set.of(), values, List.of())
                 .claimsIn(state);
-        boolean isMissed = claims.stream().map(Mark.Missed::new).anyMatch(state.marks()::contains);
+        boolean isMissed = claims.stream().anyMatch(state::hasMissed);
         if (!isMissed) {
             ofHolder.add(site);
         } else if (state.on(statement.connection()).isEmpty()) {

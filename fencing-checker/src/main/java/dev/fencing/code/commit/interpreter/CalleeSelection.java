@@ -3,6 +3,7 @@ package dev.fencing.code.commit.interpreter;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.state.Transaction;
@@ -13,6 +14,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a run enters a callee, counts it as one statement, or skips it.
@@ -75,9 +77,7 @@ record CalleeSelection(Interpreter run) {
         boolean hasSites = !invocation.sites().isEmpty()
                 || !invocation.frame().call().sites().isEmpty();
         // It may execute the SQL of a site, or assign the fields of the entity that a site changes.
-        if (hasSites
-                && (run.model.has(target, Effect.DATABASE)
-                        || run.tracker.stores().isPresent())) {
+        if (hasSites && (run.model.has(target, Effect.DATABASE) || needsAssignments(invocation, state))) {
             return true;
         }
         if (mayTestResult && (hasSites || state.isInTransaction())) {
@@ -86,6 +86,18 @@ record CalleeSelection(Interpreter run) {
         return endsWithThrow(target)
                 || StatementApis.keepsConnection(run.model.callee(target).result())
                 || invocation.operands().stream().anyMatch(CalleeSelection::canBeRun);
+    }
+
+    /**
+     * Whether the assignments below the sites of an entity can still decide anything. A site that has failed stays so,
+     * and outside a transaction there is no locked row to which they could add.
+     */
+    private boolean needsAssignments(Invocation invocation, State state) {
+        Stream<Site> sites = Stream.concat(invocation.sites().stream(), invocation.frame().call().sites().stream());
+        return run.tracker
+                .stores()
+                .filter(stores -> state.isInTransaction() || !sites.allMatch(stores.listener()::hasFailed))
+                .isPresent();
     }
 
     /**

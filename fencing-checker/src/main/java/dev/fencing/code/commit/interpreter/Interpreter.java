@@ -67,6 +67,7 @@ final class Interpreter {
     final Boundaries boundaries = new Boundaries(this);
     final TransactionEnds ends = new TransactionEnds(this);
     final DetachedCode detached = new DetachedCode(this);
+    private final RepeatedCalls repeated = new RepeatedCalls(this);
 
     final CallStack stack;
     final BuiltObjects built = new BuiltObjects();
@@ -121,8 +122,15 @@ final class Interpreter {
     }
 
     List<State.Result> method(Frame caller, Frame.Call call, List<Tracked> arguments, State state) {
+        RepeatedCalls.Outcome outcome = repeated.of(
+                call, caller.scope(), arguments, state, entry -> outcome(call, caller.scope(), arguments, entry));
+        outcome.exits().forEach(caller.exits()::add);
+        return outcome.results();
+    }
+
+    private RepeatedCalls.Outcome outcome(Frame.Call call, Frame.Scope scope, List<Tracked> arguments, State state) {
         Member member = call.body().member();
-        Frame frame = new Frame(call, call.id(), caller.scope(), model.checkedIn(member), new Exits());
+        Frame frame = new Frame(call, call.id(), scope, model.checkedIn(member), new Exits());
         stack.enter(member);
         List<State.Result> results = prover.longCalls.run(
                 goal,
@@ -136,12 +144,13 @@ final class Interpreter {
                         arguments,
                         state));
         stack.leave();
-        frame.exits()
-                .all()
-                .forEach(exit -> caller.exits().add(exit.in(exit.state().leave(call.id()))));
-        return tracker.stores().map(each -> each.claimedRows().returned(member, results)).orElse(results).stream()
-                .map(each -> each.state().leave(call.id()).giving(each.value()))
-                .toList();
+        return new RepeatedCalls.Outcome(
+                tracker.stores().map(each -> each.claimedRows().returned(member, results)).orElse(results).stream()
+                        .map(each -> each.state().leave(call.id()).giving(each.value()))
+                        .toList(),
+                frame.exits().all().stream()
+                        .map(exit -> exit.in(exit.state().leave(call.id())))
+                        .toList());
     }
 
     /** Runs a closure on the thread and in the transaction of the code that calls it. */

@@ -36,8 +36,8 @@ public record SiteExecution(
                 .element()
                 .map(Set::of)
                 .orElseGet(() -> Stream.concat(
-                                Stream.of(frame.call().self()), state.values().ofVariables())
-                        .flatMap(value -> value.claims().stream())
+                                frame.call().self().claims().stream(),
+                                state.values().claimsOfVariables())
                         .filter(claim -> !claim.equals(ClaimId.EARLIER))
                         .collect(Collectors.toSet()));
         return all.isEmpty() ? Set.of(ClaimId.EARLIER) : all;

@@ -17,6 +17,9 @@ public interface EntityListener extends RowListener, GapListener {
     /** Whether a site changes its entity only by assigning fields. */
     boolean onlyAssigns(Site site);
 
+    /** Whether a site has a gap already. */
+    boolean hasFailed(Site site);
+
     /** Notes that a site changes a locked row. */
     void met(Site site);
 

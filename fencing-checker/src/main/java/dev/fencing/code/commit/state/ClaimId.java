@@ -40,7 +40,7 @@ public record ClaimId(int origin, boolean many) {
     }
 
     public static <T> Set<T> union(Set<T> one, Set<T> other) {
-        return one.containsAll(other)
+        return other.isEmpty() || one.containsAll(other)
                 ? one
                 : Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());
     }

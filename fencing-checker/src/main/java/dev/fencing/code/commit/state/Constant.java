@@ -109,7 +109,7 @@ public record Constant(Kind kind, long number, String name) {
     }
 
     Constant join(Constant other) {
-        return equals(other) ? this : UNKNOWN;
+        return isKnown() && kind == other.kind && equals(other) ? this : UNKNOWN;
     }
 
     /** The other kinds stand for many objects, of which two may or may not be the same. */

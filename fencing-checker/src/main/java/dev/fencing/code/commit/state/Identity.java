@@ -3,6 +3,7 @@ package dev.fencing.code.commit.state;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -59,7 +60,11 @@ public record Identity(int origin, Optional<Identity> collection, List<Step> pat
 
     /** Whether it stops being valid when a place gives a new value. */
     public boolean dependsOn(int place) {
-        return origin == place
-                || collection.filter(each -> each.dependsOn(place)).isPresent();
+        return origin == place || (collection.isPresent() && collection.get().dependsOn(place));
+    }
+
+    public boolean dependsOnAny(IntPredicate places) {
+        return places.test(origin)
+                || (collection.isPresent() && collection.get().dependsOnAny(places));
     }
 }

@@ -6,6 +6,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -16,7 +17,10 @@ public record Invocation(
         Frame frame, Expression.Call call, Tracked receiver, List<Tracked> arguments, Set<Site> sites) {
 
     public List<Tracked> operands() {
-        return Stream.concat(Stream.of(receiver), arguments.stream()).toList();
+        List<Tracked> all = new ArrayList<>(arguments.size() + 1);
+        all.add(receiver);
+        all.addAll(arguments);
+        return all;
     }
 
     public String owner() {

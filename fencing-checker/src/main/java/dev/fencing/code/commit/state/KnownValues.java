@@ -25,11 +25,12 @@ import java.util.regex.Pattern;
 public final class KnownValues {
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,17})");
+    private static final Pattern LONG_SUFFIX = Pattern.compile("(?<=\\d)[lL]$");
 
     private KnownValues() {}
 
     public static Constant of(Expression.Value literal) {
-        String text = literal.asWritten().replaceFirst("(?<=\\d)[lL]$", "");
+        String text = LONG_SUFFIX.matcher(literal.asWritten()).replaceFirst("");
         return switch (text) {
             case "true" -> Constant.TRUE;
             case "false" -> Constant.FALSE;

@@ -41,7 +41,10 @@ public sealed interface Mark {
      */
     record IgnoresCaller() implements Mark {}
 
-    /** A check of this claim has found no row. */
+    /**
+     * A check of this claim has found no row. During a run, use it only through {@link State#hasMissed} and
+     * {@link State#withMissed}, which record the access.
+     */
     record Missed(ClaimId claim) implements Mark {}
 
     /** A mark that ends with the transaction of a connection. */

@@ -12,24 +12,97 @@ import java.util.stream.Stream;
 /**
  * The values of a {@link State}. Each call has a map of its own, so a callee neither copies nor compares the variables
  * of its callers.
+ *
+ * @param observer is told of each way in which code may reach a value that is not in a variable of its own
  */
-public record Slots(Map<Integer, Map<Slot, Tracked>> byCall) {
+public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> observer) {
 
-    static final Slots NONE = new Slots(Map.of());
+    /** The use of a field or a mark, or a search of all slots. */
+    public interface Access {
+        boolean reaches(Slot slot, Tracked value);
+    }
+
+    /** A test or a change of one of the {@link Mark.Missed} marks, which are kept beside the slots. */
+    public record OfMark(Mark mark) implements Access {
+        @Override
+        public boolean reaches(Slot slot, Tracked value) {
+            return false;
+        }
+    }
+
+    private record OfField(Slot field) implements Access {
+        @Override
+        public boolean reaches(Slot slot, Tracked value) {
+            return slot.equals(field);
+        }
+    }
+
+    static final Slots NONE = new Slots(Map.of(), access -> {});
+
+    public Slots observedBy(Consumer<Access> other) {
+        return new Slots(byCall, other);
+    }
 
     public Tracked getOrDefault(Slot slot, Tracked absent) {
+        use(slot);
         return of(slot.call()).getOrDefault(slot, absent);
     }
 
-    /** Returns the values of the variables, without those of operands. */
-    public Stream<Tracked> ofVariables() {
-        return byCall.values().stream()
-                .flatMap(values -> values.entrySet().stream())
-                .filter(each -> !each.getKey().name().isEmpty())
+    /** Returns the values of the fields that some accesses use. */
+    public Stream<Tracked> ofFields(Predicate<Access> isMade) {
+        return of(Slot.SHARED).entrySet().stream()
+                .filter(each -> isMade.test(new OfField(each.getKey())))
                 .map(Map.Entry::getValue);
     }
 
+    /** Returns the claims of the variables, without those of operands. */
+    public Stream<ClaimId> claimsOfVariables() {
+        observer.accept((slot, value) -> !value.claims().isEmpty());
+        return byCall.values().stream()
+                .flatMap(values -> values.entrySet().stream())
+                .filter(each -> !each.getKey().name().isEmpty())
+                .flatMap(each -> each.getValue().claims().stream());
+    }
+
+    /** Whether other slots differ only where some access does not reach. */
+    public boolean looksLike(Slots other, Access access) {
+        return Stream.concat(missingIn(other), other.missingIn(this))
+                .noneMatch(each -> access.reaches(each.getKey(), each.getValue()));
+    }
+
+    private Stream<Map.Entry<Slot, Tracked>> missingIn(Slots other) {
+        return byCall.keySet().stream()
+                .filter(call -> !of(call).equals(other.of(call)))
+                .flatMap(call -> of(call).entrySet().stream())
+                .filter(each ->
+                        !each.getValue().equals(other.of(each.getKey().call()).get(each.getKey())));
+    }
+
+    /** Applies the differences between two other sets of slots. */
+    public Slots withChanges(Slots before, Slots after) {
+        Slots result = this;
+        for (int call : ClaimId.union(before.byCall.keySet(), after.byCall.keySet())) {
+            Map<Slot, Tracked> old = before.of(call);
+            Map<Slot, Tracked> now = after.of(call);
+            if (of(call).equals(old)) {
+                // Paths that share one map are cheap to join.
+                result = result.withCall(call, now);
+            } else {
+                result = result.changed(call, all -> {
+                    all.keySet().removeIf(slot -> old.containsKey(slot) && !now.containsKey(slot));
+                    now.forEach((slot, value) -> {
+                        if (!value.equals(old.get(slot))) {
+                            all.put(slot, value);
+                        }
+                    });
+                });
+            }
+        }
+        return result;
+    }
+
     Slots with(Slot slot, Tracked value) {
+        use(slot);
         return value.equals(of(slot.call()).get(slot)) ? this : changed(slot.call(), all -> all.put(slot, value));
     }
 
@@ -40,6 +113,7 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall) {
     }
 
     Slots replacing(Predicate<Tracked> isAffected, UnaryOperator<Tracked> change) {
+        observer.accept((slot, value) -> isAffected.test(value));
         Slots result = this;
         for (int call : byCall.keySet()) {
             Budget.spend(of(call).size());
@@ -78,11 +152,21 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall) {
             if (!of(call).equals(others)) {
                 result = result.changed(call, all -> {
                     all.replaceAll((slot, value) -> value.join(others.getOrDefault(slot, Tracked.UNKNOWN)));
-                    others.forEach((slot, value) -> all.computeIfAbsent(slot, any -> value.join(Tracked.UNKNOWN)));
+                    others.forEach((slot, value) -> {
+                        if (!all.containsKey(slot)) {
+                            all.put(slot, value.join(Tracked.UNKNOWN));
+                        }
+                    });
                 });
             }
         }
         return result;
+    }
+
+    private void use(Slot slot) {
+        if (slot.call() == Slot.SHARED) {
+            observer.accept(new OfField(slot));
+        }
     }
 
     private Map<Slot, Tracked> of(int call) {
@@ -90,11 +174,20 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall) {
     }
 
     private Slots changed(int call, Consumer<Map<Slot, Tracked>> change) {
-        Budget.spend(50 + 5L * of(call).size() + byCall.size());
+        Budget.spend(50 + 5L * of(call).size());
         Map<Slot, Tracked> values = new HashMap<>(of(call));
         change.accept(values);
+        return withCall(call, values);
+    }
+
+    private Slots withCall(int call, Map<Slot, Tracked> values) {
+        Budget.spend(byCall.size());
         Map<Integer, Map<Slot, Tracked>> all = new HashMap<>(byCall);
-        all.compute(call, (key, old) -> values.isEmpty() ? null : values);
-        return new Slots(all);
+        if (values.isEmpty()) {
+            all.remove(call);
+        } else {
+            all.put(call, values);
+        }
+        return new Slots(all, observer);
     }
 }

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values and open transactions on some paths. Paths are joined only if their transactions agree, so a value that
@@ -33,6 +34,15 @@ public record State(
 
         /** Takes the place of the call for a field, which all calls share. */
         public static final int SHARED = -1;
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Slot that
+                    && call == that.call
+                    && at.start() == that.at.start()
+                    && at.end() == that.at.end()
+                    && name.equals(that.name);
+        }
 
         /** Slots are hashed whenever a state is copied. */
         @Override
@@ -119,7 +129,7 @@ public record State(
                         value -> value.claims().contains(claim),
                         value -> value.with(ClaimId.retire(value.claims(), claim)))
                 .updateAll(each -> each.retire(claim))
-                .unmarked(new Mark.Missed(claim)::equals);
+                .withMissed(Set.of(claim), false);
     }
 
     /** Takes from some values the names that no longer identify them. */
@@ -140,6 +150,24 @@ public record State(
         return replacing(
                 value -> value.connection().equals(connection),
                 value -> value.with(value.handle().join(Tracked.Handle.NONE)));
+    }
+
+    /** Whether a check of a claim has found no row. */
+    public boolean hasMissed(ClaimId claim) {
+        Mark mark = new Mark.Missed(claim);
+        values.observer().accept(new Slots.OfMark(mark));
+        return marks.contains(mark);
+    }
+
+    public State withMissed(Set<ClaimId> claims, boolean areMissed) {
+        State state = this;
+        for (ClaimId claim : claims) {
+            if (hasMissed(claim) != areMissed) {
+                Mark mark = new Mark.Missed(claim);
+                state = areMissed ? state.marked(mark) : state.unmarked(mark::equals);
+            }
+        }
+        return state;
     }
 
     public State marked(Mark mark) {
@@ -231,7 +259,7 @@ public record State(
         return new State(values.join(other.values), all, marks, position);
     }
 
-    private State with(Slots others) {
+    public State with(Slots others) {
         return new State(others, transactions, marks, position);
     }
 }

@@ -157,7 +157,7 @@ public record Tracked(
             return this;
         }
         // Nothing can be done with null, so a variable that starts as null is what it is given later.
-        if (constant.equals(Constant.NULL) != other.constant.equals(Constant.NULL)) {
+        if ((constant.kind() == Constant.Kind.NULL) != (other.constant.kind() == Constant.Kind.NULL)) {
             Tracked given = constant.equals(Constant.NULL) ? other : this;
             return given.holding(
                             given.object instanceof RowValue.Column || given.object instanceof RowValue.OneOf
@@ -177,12 +177,32 @@ public record Tracked(
                 ClaimId.union(taints, other.taints));
     }
 
+    /** Each join compares many values, most of which are the same object. The generated method is much slower. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other
+                || (other instanceof Tracked that
+                        && exact == that.exact
+                        && epoch == that.epoch
+                        && Objects.equals(identity, that.identity)
+                        && Objects.equals(constant, that.constant)
+                        && Objects.equals(handle, that.handle)
+                        && Objects.equals(object, that.object)
+                        && claims.equals(that.claims)
+                        && taints.equals(that.taints));
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(claims, exact, epoch, constant, handle, object, identity, taints);
+    }
+
     private @Nullable Object joinedObject(Tracked other) {
         if (!choices().isEmpty()
                 && !other.choices().isEmpty()
                 && !constant.join(other.constant).isKnown()) {
             return new RowValue.OneOf(ClaimId.union(choices(), other.choices()));
-        } else if (constant.equals(Constant.NO_ROWS) != other.constant.equals(Constant.NO_ROWS)
+        } else if ((constant.kind() == Constant.Kind.NO_ROWS) != (other.constant.kind() == Constant.Kind.NO_ROWS)
                 && (constant.equals(Constant.NO_ROWS) ? other : this).object instanceof RowValue.Whole row) {
             return row;
         }
