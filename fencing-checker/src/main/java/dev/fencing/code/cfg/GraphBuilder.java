@@ -1,6 +1,7 @@
 package dev.fencing.code.cfg;
 
 import dev.fencing.code.cfg.Edge.Kind;
+import dev.fencing.code.tree.Cases;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
@@ -45,7 +46,7 @@ final class GraphBuilder {
     }
 
     ControlFlowGraph build(Expression.Switch expression) {
-        cases(expression.selector(), expression.cases(), true);
+        cases(expression.selector(), expression.cases(), new Statement.Run(expression.span(), expression));
         return finish();
     }
 
@@ -71,7 +72,7 @@ final class GraphBuilder {
     private void statement(Statement statement, List<String> labels) {
 
         if (statement instanceof Statement.Block block) {
-            block.statements().forEach(this::statement);
+            NamedConditions.inlined(block).forEach(this::statement);
 
         } else if (statement instanceof Statement.If branch) {
             branch(branch);
@@ -81,7 +82,7 @@ final class GraphBuilder {
         } else if (statement instanceof Statement.Try attempt) {
             attempt(attempt);
         } else if (statement instanceof Statement.Choose choose) {
-            cases(choose.selector(), choose.cases(), false);
+            cases(choose.selector(), choose.cases(), choose);
 
         } else if (statement instanceof Statement.Labeled labeled) {
             int firstJump = jumps.size();
@@ -164,7 +165,7 @@ final class GraphBuilder {
         land(firstJump, BREAK);
     }
 
-    private void cases(Expression selector, List<Statement.Case> cases, boolean exhaustive) {
+    private void cases(Expression selector, List<Statement.Case> cases, Statement owner) {
         int firstJump = jumps.size();
         List<Exit> unmatched = exits(add(new Instruction.Select(selector)), Kind.NORMAL);
         List<Exit> fallingThrough = List.of();
@@ -174,9 +175,15 @@ final class GraphBuilder {
             if (each.labels().isEmpty()) {
                 hasDefault = true;
             } else {
-                Node match = add(new Instruction.Match(each.labels()));
+                Instruction.Match test = new Instruction.Match(selector, Cases.labels(each), owner);
+                Node match = add(test);
                 open = exits(match, Kind.TRUE);
-                unmatched = exits(match, Kind.FALSE);
+                unmatched = test.isTotal() ? new ArrayList<>() : exits(match, Kind.FALSE);
+                Optional<Expression> guard = Cases.guard(each);
+                if (guard.isPresent()) {
+
+                    unmatched.addAll(condition(guard.get(), true, owner));
+                }
             }
             open.addAll(fallingThrough);
             each.body().forEach(this::statement);
@@ -186,7 +193,7 @@ final class GraphBuilder {
             fallingThrough = open;
         }
         land(firstJump, BREAK);
-        if (!hasDefault && !exhaustive) {
+        if (!hasDefault && owner instanceof Statement.Choose) {
             open.addAll(unmatched);
         }
     }

@@ -21,6 +21,14 @@ public sealed interface Instruction {
         return value.map(each -> new Statement.Run(each.span(), each));
     }
 
+    /** Returns what a branch or a case tests, with its statement. */
+    default Optional<Branch> test() {
+        if (this instanceof Match match) {
+            return Optional.of(new Branch(match.selector(), match.owner()));
+        }
+        return this instanceof Branch branch ? Optional.of(branch) : Optional.empty();
+    }
+
     /** Does nothing: the entry, the exit, or a point where edges meet. */
     record Skip() implements Instruction {}
 
@@ -34,7 +42,26 @@ public sealed interface Instruction {
     record Select(Expression selector) implements Instruction {}
 
     /** Branches on whether the selector matches one of the labels. */
-    record Match(List<Expression> labels) implements Instruction {}
+    record Match(Expression selector, List<Expression> labels, Statement owner) implements Instruction {
+
+        /** Whether the syntax shows that its pattern matches every value, so that it has no false edge. */
+        public boolean isTotal() {
+            return variable()
+                    .map(each -> each.type().name())
+                    .filter(type -> type.equals("Object")
+                            || (selector instanceof Expression.Cast cast
+                                    && cast.type().equals(type)))
+                    .isPresent();
+        }
+
+        /** Returns the variable that a pattern gives the whole value of the selector. */
+        public Optional<Expression.TypePattern> variable() {
+            return labels.get(0) instanceof Expression.TypePattern pattern
+                            && !pattern.name().isEmpty()
+                    ? Optional.of(pattern)
+                    : Optional.empty();
+        }
+    }
 
     /** Runs once before a loop, and evaluates what an enhanced {@code for} iterates over. */
     record EnterLoop(Statement.Loop loop) implements Instruction {}

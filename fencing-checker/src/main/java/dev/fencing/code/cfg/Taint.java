@@ -57,6 +57,8 @@ public final class Taint implements Analysis<Set<String>> {
                     ((Statement.Local) enter.loop().before().get(0)).name(),
                     enter.loop().over().get(),
                     after);
+        } else if (node.instruction() instanceof Instruction.Match match) {
+            match.variable().ifPresent(each -> assign(each.name(), match.selector(), after));
         } else if (node.instruction() instanceof Instruction.Execute execute) {
 
             if (execute.statement() instanceof Statement.Local local) {

@@ -14,6 +14,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -97,8 +99,44 @@ public record LateLocks(CallGraph graph) {
                 .or(() -> ofMapping(entity));
     }
 
-    /** Judges {@code find} with a lock mode, which joins the eager associations. */
-    public Optional<String> ofFind(Entity entity) {
+    /** Judges a call of {@code find} with a lock mode, and with any further options or hints. */
+    public Optional<String> ofFind(TypedBody body, Expression.Call call, Entity entity) {
+        boolean isPlain = call.arguments().stream().skip(2).allMatch(option -> isHarmlessOption(body, option))
+                && !body.type(call.arguments().get(0)).name().endsWith("Graph");
+        return isPlain ? ofFind(entity) : because("an option of find", "pass only the lock mode and a timeout");
+    }
+
+    private boolean isHarmlessOption(TypedBody body, Expression option) {
+        if (EntityLocking.locksRows(Trees.nameOf(option))
+                || EntityLocking.isTimeout(Names.simple(body.type(option).name()))) {
+            return true;
+        }
+        Optional<KnownField> constant = body.field(option)
+                .filter(each ->
+                        each.field().isFinal() && each.field().initializer().isPresent());
+        Member home = constant.map(Member::of).orElse(body.member());
+        return graph
+                .body(home)
+                .syntax()
+                .sources()
+                .ends(constant.flatMap(each -> each.field().initializer()).orElse(option))
+                .stream()
+                .allMatch(each -> each instanceof Expression.Call made && makesHarmlessOption(made, home));
+    }
+
+    /** Only an immutable map shows all of its hints. */
+    private boolean makesHarmlessOption(Expression.Call call, Member member) {
+        String owner = Names.simple(graph.body(member).owner(call));
+        List<Expression> entries = call.arguments();
+        return EntityLocking.isTimeout(owner)
+                || (Set.of("Map.of", "Collections.singletonMap").contains(owner + "." + call.name())
+                        && IntStream.range(0, entries.size() / 2)
+                                .mapToObj(i -> entries.get(2 * i))
+                                .allMatch(hint -> namesOf(hint, member).allMatch(EntityLocking::isTimeout)));
+    }
+
+    /** {@code find} joins the eager associations. */
+    private Optional<String> ofFind(Entity entity) {
         boolean joins = Entities.of(graph.module()).below(entity.className()).stream()
                 .flatMap(this::attributes)
                 .anyMatch(Attribute::isEager);
@@ -260,8 +298,12 @@ public record LateLocks(CallGraph graph) {
     }
 
     private boolean keepsLock(Expression hint, Member member) {
+        return namesOf(hint, member).allMatch(EntityLocking::keepsLock);
+    }
+
+    private Stream<String> namesOf(Expression hint, Member member) {
         List<String> names = graph.module().strings(hint, member.in());
-        return (names.isEmpty() ? List.of(Trees.nameOf(hint)) : names).stream().allMatch(EntityLocking::keepsLock);
+        return names.isEmpty() ? Stream.of(Trees.nameOf(hint)) : names.stream();
     }
 
     private static Optional<String> because(String cause, String remedy) {

@@ -137,10 +137,12 @@ final class BareObjects {
                                 && body.targets(call).isEmpty()
                                 && !(body.types().isStatic(call)
                                         && call.arguments().isEmpty()))
-                        .map(call -> body.type(body.syntax()
-                                .parent(call)
+                        .flatMap(call ->
+                                body.syntax().initialized(call).map(body.syntax()::uses).orElse(List.of(call)).stream())
+                        .map(use -> body.type(body.syntax()
+                                .parent(use)
                                 .filter(Expression.Cast.class::isInstance)
-                                .orElse(call)))
+                                .orElse(use)))
                         .anyMatch(made -> graph.mayBe(made.name(), type)));
     }
 }

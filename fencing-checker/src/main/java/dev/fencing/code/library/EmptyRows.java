@@ -57,12 +57,16 @@ public final class EmptyRows {
         if (method.startsWith("fetchSingle")
                 || Set.of("queryForObject", "queryForMap", "getSingleResult").contains(method)) {
             return Rows.ONE;
-        } else if (method.startsWith("fetchOne") || method.startsWith("fetchAny") || method.equals("uniqueResult")) {
+        } else if (method.startsWith("fetchOne")
+                || method.startsWith("fetchAny")
+                || method.equals("uniqueResult")
+                || method.equals("getSingleResultOrNull")) {
             return Rows.ONE_OR_NULL;
         } else if (method.equals("executeQuery") || method.equals("queryForRowSet")) {
             return Rows.CURSOR;
         }
-        return method.matches("queryForList|getResultList|list|fetch(Into|Optional)?|map(To|ToMap)?")
+        return method.matches(
+                                "queryForList|getResult(List|Stream)|uniqueResultOptional|list|fetch(Into|Optional)?|map(To|ToMap)?")
                         || (method.equals("query") && mapsEachRow)
                 ? Rows.ALL
                 : Rows.UNKNOWN;

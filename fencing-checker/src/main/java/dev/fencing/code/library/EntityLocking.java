@@ -64,4 +64,9 @@ public final class EntityLocking {
     public static boolean givesOrder(String type) {
         return Set.of("Sort", "JpaSort", "Pageable", "PageRequest").contains(type);
     }
+
+    /** Whether a hint, or the class of an option, only limits the time for which a query waits. */
+    public static boolean isTimeout(String name) {
+        return name.matches("(?i).*timeout");
+    }
 }

@@ -18,6 +18,7 @@ final class Jdbi {
 
     static final Library LIBRARY = Library.named("JDBI")
             .types(CORE + "Jdbi")
+            .method(new Returns(CORE + "Jdbi"), "create")
             .method(new Passes(CORE + "Handle"), "withHandle", "useHandle", "inTransaction", "useTransaction")
             .types(CORE + "Handle")
             .method(new Passes(CORE + "Handle"), "inTransaction", "useTransaction")

@@ -121,7 +121,15 @@ public final class Persistence {
                     "org.hibernate.query.CommonQueryContract")
             .method(new Binds(new Values.One()), "setParameter")
             .method(new Executes(Outcome.COUNT), "executeUpdate")
-            .method(new Executes(Outcome.ROWS), "getResultList", "getSingleResult", "list", "uniqueResult")
+            .method(
+                    new Executes(Outcome.ROWS),
+                    "getResultList",
+                    "getResultStream",
+                    "getSingleResult",
+                    "getSingleResultOrNull",
+                    "list",
+                    "uniqueResult",
+                    "uniqueResultOptional")
             .build();
 
     private Persistence() {}

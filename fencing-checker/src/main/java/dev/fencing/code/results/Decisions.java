@@ -94,7 +94,8 @@ final class Decisions {
     /** A path may skip the test if the condition concerns a write: a null check, another count, a repeated guard. */
     private static void unrelated(Node node, Fact condition, PathState path) {
         Rejection rejection = path.rejection;
-        if (!(node.instruction() instanceof Instruction.Branch branch)) {
+        Instruction.Branch branch = node.instruction().test().orElse(null);
+        if (branch == null) {
             return;
         }
         Expression test = branch.condition();
@@ -126,9 +127,12 @@ final class Decisions {
     /** Whether one side of a branch always throws before the end of its statement. */
     private static boolean fails(Node node, Set<Node> side) {
         Node last = side.stream().max(Comparator.comparingInt(Node::index)).orElse(node);
-        return node.instruction() instanceof Instruction.Branch branch
-                && last.instruction() instanceof Instruction.Execute end
-                && branch.owner().span().contains(end.statement().span());
+        return last.instruction() instanceof Instruction.Execute end
+                && node.instruction()
+                        .test()
+                        .filter(each ->
+                                each.owner().span().contains(end.statement().span()))
+                        .isPresent();
     }
 
     /** Later code can tell from a variable that the statement which changes it was skipped. */

@@ -108,7 +108,7 @@ final class FactEvaluator {
             Fact match = label instanceof Expression.TypePattern pattern
                     ? Comparisons.instanceOf(selector, pattern.type().name())
                     : Comparisons.compare(selector, "==", evaluate(label));
-            if (match.truth().orElse(false)) {
+            if (match.truth().orElse(false) || (labels.size() == 1 && match.equals(Fact.ANY_APPLIED))) {
                 return match;
             }
             result = result.join(match);
@@ -125,6 +125,13 @@ final class FactEvaluator {
         if (operands.size() == 2 && Comparisons.isComparison(operator)) {
             Fact left = evaluate(operands.get(0));
             Fact right = evaluate(operands.get(1));
+            if (path.phase == Phase.NOTICED
+                    && operator.matches("[=!]=")
+                    && List.of(left, right).contains(Fact.ZERO_ROWS)
+                    && Stream.of(left, right).anyMatch(each -> each.constant().matches("-[1-9]"))) {
+                // By itself, "count != SUCCESS_NO_INFO" is no test. After "count != 1 &&", it is the rest of one.
+                return new Fact(Dependence.CONTROL, String.valueOf(operator.equals("!=")));
+            }
             Fact compared = Comparisons.compare(
                     left.equals(Fact.NO_ROWS) ? Fact.OPAQUE : left,
                     operator,

@@ -142,6 +142,12 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
         } else if (instruction instanceof Instruction.Select select) {
             path.set(SELECTOR, evaluator.evaluate(select.selector()));
         } else if (instruction instanceof Instruction.Match match) {
+            match.variable().ifPresent(each -> path.set(each.name(), path.get(SELECTOR)));
+            if (match.isTotal()
+                    || (match.variable().isPresent() && path.get(SELECTOR).equals(Fact.ZERO_ROWS))) {
+                // The pattern only names the value, which its guard may test.
+                return List.of(Kind.TRUE);
+            }
             return Decisions.take(node, evaluator.matches(path.get(SELECTOR), match.labels()), path);
         } else if (instruction instanceof Instruction.EnterLoop enter
                 && enter.loop().over().isPresent()) {

@@ -127,6 +127,23 @@ public final class BodySyntax {
         return last;
     }
 
+    /**
+     * Returns the calls of a chain in their order, with those before a variable that only holds its unfinished
+     * beginning.
+     */
+    public List<Expression.Call> steps(Expression.Call last) {
+        List<Expression.Call> steps = new ArrayList<>(Trees.chain(last));
+        Expression root = Trees.root(last);
+        while (isOnlyUse(root)
+                && initialValue(root).orElse(null) instanceof Expression.Call earlier
+                && earlier.span().end() <= root.span().start()
+                && !Containers.collects(earlier.name())) {
+            steps.addAll(0, Trees.chain(earlier));
+            root = Trees.root(earlier);
+        }
+        return steps;
+    }
+
     /** Whether an expression is no variable, or is the only use of one. */
     public boolean isOnlyUse(Expression name) {
         return variable(name)

@@ -2,7 +2,6 @@ package dev.fencing.code.scope;
 
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.Optional;
 
@@ -22,12 +21,14 @@ public record NullDefaults(BodySyntax syntax) {
         } else if (value instanceof Expression.Text
                 && syntax.container(value).orElse(null) instanceof Expression.Assignment write) {
             // if (ticket == null) ticket = "";
-            return syntax.nodes(Statement.If.class)
-                    .filter(branch -> branch.then().span().contains(write.span())
-                            && Trees.find(branch.then(), Expression.Assignment.class)
-                                            .count()
-                                    == 1)
-                    .flatMap(branch -> kept(branch.condition(), "==", value, write.target()).stream())
+            return PassedTest.around(syntax, write.span())
+                    .filter(each -> Trees.find(each.branch(), Expression.Assignment.class)
+                                    .count()
+                            == 1)
+                    .flatMap(each -> each.nullOperand().stream())
+                    .filter(each -> each instanceof Expression.Name tested
+                            && write.target() instanceof Expression.Name target
+                            && tested.name().equals(target.name()))
                     .findFirst();
         }
         return Optional.empty();

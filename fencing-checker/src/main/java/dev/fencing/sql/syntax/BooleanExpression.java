@@ -22,8 +22,8 @@ public sealed interface BooleanExpression {
     }
 
     /**
-     * Splits a condition at its outermost ANDs. If it has an OR outside parentheses, or text that is added at run time
-     * may contain one, returns the whole condition as the only element.
+     * Splits a condition at its ANDs, also inside parentheses. If it has an OR outside parentheses, or text that is
+     * added at run time may contain one, returns the whole condition as the only element.
      */
     static List<Tokens> conjuncts(Tokens condition) {
         return new BooleanExpressionParser(TokenCursor.of(condition), true).conjuncts();

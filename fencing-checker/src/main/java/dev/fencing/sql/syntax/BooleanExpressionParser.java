@@ -28,11 +28,30 @@ record BooleanExpressionParser(TokenCursor tokens, boolean pipesMayBeOr) {
     }
 
     List<Tokens> conjuncts() {
-        int size = tokens.size();
-        if (!tokens.isBalanced() || mayInjectOr(0, size) || tokens.find(0, size, "OR", "XOR", "||", "&&") < size) {
-            return List.of(tokens.tokens());
+        return tokens.isBalanced()
+                ? conjuncts(new Range(0, tokens.size()), 0).stream()
+                        .map(tokens::part)
+                        .toList()
+                : List.of(tokens.tokens());
+    }
+
+    /** A part keeps its parentheses unless they enclose a further conjunction. */
+    private List<Range> conjuncts(Range whole, int depth) {
+        Range inner = tokens.withoutParentheses(whole);
+        int from = inner.from();
+        int to = inner.to();
+        // The AND of a subquery or of one value in a row belongs to that part alone.
+        if (depth == MAX_DEPTH
+                || mayInjectOr(from, to)
+                || tokens.find(from, to, "OR", "XOR", "||", "&&", "SELECT", ",") < to) {
+            return List.of(whole);
         }
-        return operandsOfAnd(0, size).stream().map(tokens::part).toList();
+        List<Range> parts = operandsOfAnd(from, to);
+        return parts.size() == 1
+                ? List.of(whole)
+                : parts.stream()
+                        .flatMap(each -> conjuncts(each, depth + 1).stream())
+                        .toList();
     }
 
     private BooleanExpression or(int from, int to, int depth) {

@@ -45,7 +45,7 @@ final class QueryParser {
         int to = branch.to();
         Tokens tokens = code.part(branch);
         boolean simple = from < to && nextSetOperator(code, from, to) == to;
-        if (simple && code.is(from, "SELECT")) {
+        if (simple && code.isAny(from, "SELECT", "FROM")) {
             into.add(select(TokenCursor.of(tokens)));
             return;
         }
@@ -65,8 +65,10 @@ final class QueryParser {
 
     private static Select select(TokenCursor code) {
         int size = code.size();
-        int list = afterModifiers(code, 1);
-        int listEnd = endOfList(code, list);
+        // A query on entities may omit its select list.
+        boolean hasList = code.is(0, "SELECT");
+        int list = hasList ? afterModifiers(code, 1) : 0;
+        int listEnd = hasList ? endOfList(code, list) : 0;
         int from = code.is(listEnd, "BULK") ? Math.min(listEnd + 2, size) : listEnd;
         Tokens into = code.part(from, from);
         if (code.is(from, "INTO")) {
@@ -83,7 +85,7 @@ final class QueryParser {
         return new Select(
                 Select.Kind.SELECT,
                 code.tokens(),
-                code.part(1, list),
+                code.part(Math.min(1, list), list),
                 SelectItem.listOf(code.part(list, listEnd)),
                 into,
                 FromClause.of(code.part(from + 1, where)),

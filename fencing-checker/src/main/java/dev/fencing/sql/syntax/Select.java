@@ -71,7 +71,7 @@ public record Select(
         TokenCursor code = TokenCursor.of(statement);
         List<Select> selects = new ArrayList<>();
         for (int i = 0; i < code.size(); i++) {
-            if (code.is(i, "SELECT") && code.mayBeKeyword(i)) {
+            if ((code.is(i, "SELECT") && code.mayBeKeyword(i)) || (i == 0 && code.is(0, "FROM"))) {
                 selects.add(at(code, i));
             }
         }

@@ -35,6 +35,9 @@ final class BooleanExpressionTest {
         assertThat(Sql.written(BooleanExpression.conjuncts(Sql.tokens("a BETWEEN 1 AND 2 AND (b OR c) AND d"))))
                 .containsExactly("a BETWEEN 1 AND 2", "(b OR c)", "d");
         assertThat(BooleanExpression.conjuncts(Sql.tokens("a AND b OR c"))).hasSize(1);
+        assertThat(Sql.written(BooleanExpression.conjuncts(
+                        Sql.tokens("((a AND b) AND (c AND d OR e)) AND NOT (f AND g) AND (SELECT h AND i)"))))
+                .containsExactly("a", "b", "(c AND d OR e)", "NOT (f AND g)", "(SELECT h AND i)");
     }
 
     private static String shape(BooleanExpression expression) {

@@ -9,6 +9,7 @@ import dev.fencing.code.cfg.Node;
 import dev.fencing.code.cfg.Solver;
 import dev.fencing.code.checks.claims.ClaimValue.Plain;
 import dev.fencing.code.checks.claims.ClaimValue.Range;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
@@ -83,6 +84,13 @@ record ClaimFlow(WonClaims method) implements Analysis<Set<ClaimPath>> {
                     : method.evaluate(branch.condition(), path);
         } else if (instruction instanceof Instruction.Select select) {
             return store(SELECTOR, select.selector(), path);
+        } else if (instruction instanceof Instruction.Match match
+                && match.variable().isPresent()) {
+            Expression.TypePattern pattern = match.variable().get();
+            ClaimValue value = path.get(SELECTOR);
+            boolean isCertain =
+                    value instanceof Range && Containers.isValue(pattern.type().name());
+            return List.of(path.set(pattern.name(), value).giving(isCertain ? Plain.TRUE : Plain.UNKNOWN));
         } else if (instruction instanceof Instruction.Match match) {
             return match.labels().stream()
                     .flatMap(label -> method.evaluate(label, path).stream())

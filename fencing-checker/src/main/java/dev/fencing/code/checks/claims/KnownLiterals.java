@@ -5,6 +5,7 @@ import dev.fencing.code.cfg.Instruction;
 import dev.fencing.code.cfg.Node;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.scope.PassedTest;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Span;
@@ -30,29 +31,14 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
     /** Returns what the {@code if} statements around a call say about variables that never change. */
     static KnownLiterals around(BodySyntax syntax, Statement code, Expression call) {
         KnownLiterals known = none(syntax);
-        for (Statement.If test : Trees.find(code, Statement.If.class).toList()) {
-            if (test.then().span().contains(call.span())) {
-                known = known.assuming(test.condition(), true);
-            } else if (test.otherwise()
-                    .filter(branch -> branch.span().contains(call.span()))
-                    .isPresent()) {
-                known = known.assuming(test.condition(), false);
-            }
+        for (PassedTest each : PassedTest.around(syntax, call.span())
+                .filter(test -> code.span().contains(test.branch().span()))
+                .toList()) {
+            known = each.nullOperand().isPresent()
+                    ? known.withUnchanging(each.nullOperand().get(), "null")
+                    : known.withUnchanging(each.test(), String.valueOf(each.holds()));
         }
         return known;
-    }
-
-    private KnownLiterals assuming(Expression condition, boolean holds) {
-        if (condition instanceof Expression.Operation test) {
-            if (test.operator().equals("!")) {
-                return assuming(test.operands().get(0), !holds);
-            }
-            return comparedWithNull(test)
-                    .filter(any -> test.operator().equals("==") == holds)
-                    .map(name -> withUnchanging(name, "null"))
-                    .orElse(this);
-        }
-        return withUnchanging(condition, String.valueOf(holds));
     }
 
     private KnownLiterals withUnchanging(Expression name, String literal) {
@@ -132,6 +118,11 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
     }
 
     Optional<String> of(Expression value) {
+        if (value instanceof Expression.Operation not && not.operator().equals("!")) {
+            return of(not.operands().get(0))
+                    .filter(each -> !each.equals("null"))
+                    .map(each -> String.valueOf(each.equals("false")));
+        }
         if (value instanceof Expression.Operation test && isComparison(test)) {
             return of(test.operands().get(0))
                     .flatMap(left -> of(test.operands().get(1)).map(left::equals))
@@ -147,17 +138,6 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
 
     private static boolean isComparison(Expression.Operation test) {
         return test.operator().matches("[=!]=") && test.operands().size() == 2;
-    }
-
-    private static Optional<Expression> comparedWithNull(Expression.Operation test) {
-        if (!isComparison(test)) {
-            return Optional.empty();
-        }
-        Expression left = test.operands().get(0);
-        Expression right = test.operands().get(1);
-        return Trees.isLiteral(right, "null")
-                ? Optional.of(left)
-                : Optional.of(right).filter(any -> Trees.isLiteral(left, "null"));
     }
 
     private Optional<LocalVariable> variable(Expression name) {

@@ -53,7 +53,8 @@ public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {
                     .member()
                     .filter(any -> !body.place().claims())
                     .ifPresent(member -> body.callsInOrder().stream()
-                            .filter(LockedQueries::isLocked)
+                            .filter(call -> !body.executedBy(call).isEmpty()
+                                    && LockedQueries.isLocked(body.types().syntax(), call))
                             .flatMap(call -> body.executedBy(call).stream().map(MethodState.Execution::use))
                             .forEach(use -> texts(use)
                                     .forEach(text -> check(

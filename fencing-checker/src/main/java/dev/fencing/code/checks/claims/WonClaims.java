@@ -11,6 +11,7 @@ import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimValues;
@@ -180,6 +181,13 @@ final class WonClaims {
                         && (path.value().isUnproved() || !Containers.isValue(typeOf(name)))
                 ? path.set(name.name(), nothing)
                 : path;
+        BodySyntax syntax = body.types().syntax();
+        if (!syntax.isReassigned(container)
+                && syntax.initialValue(container).orElse(null) instanceof Expression.Name original
+                && !syntax.isReassigned(original)) {
+            // Both variables hold the same object.
+            known = known.proving(Stream.of(original.name()), nothing);
+        }
         boolean hasKeys = nothing.is(Plain.EMPTY)
                 && container instanceof Expression.Name
                 && path.get(Trees.nameOf(container)).is(Plain.UNKNOWN);

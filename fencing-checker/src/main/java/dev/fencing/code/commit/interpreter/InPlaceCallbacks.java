@@ -153,7 +153,7 @@ record InPlaceCallbacks(Interpreter run) {
         BodySyntax syntax = call.frame().syntax();
 
         // Without a class path, the stream of a list, and its first element, may have the type of that list.
-        Optional<String> begun = Trees.chain(call.call()).stream()
+        Optional<String> begun = syntax.steps(call.call()).stream()
                 .filter(step -> step.span().end() < call.span().end()
                         && (step.name().equals("stream") || PlainCalls.endsStream(step.name())))
                 .max(Comparator.comparingInt(step -> step.span().end()))
@@ -166,7 +166,11 @@ record InPlaceCallbacks(Interpreter run) {
             // The further argument of forEach, in a concurrent map, is its threshold for other threads.
             return !CallbackUse.of(call.owner(), call.name()).maySwallow()
                     && !(call.name().equals("forEach") && call.arguments().size() > 1)
-                    && Trees.chain(call.call()).stream()
+                    && Stream.concat(
+                                    Trees.chain(call.call()).stream(),
+                                    syntax.pipeline(call.call())
+                                            .filter(step -> step.span().end()
+                                                    < call.span().end()))
                             .noneMatch(step -> step.name().startsWith("parallel"));
         }
         Expression.Call last = call.call();
@@ -175,7 +179,7 @@ record InPlaceCallbacks(Interpreter run) {
                 && syntax.parent(last).orElse(null) instanceof Expression.Call next) {
             last = next;
         }
-        List<Expression.Call> steps = Trees.chain(last);
+        List<Expression.Call> steps = syntax.steps(last);
         if (!PlainCalls.endsStream(last.name())) {
             return false;
         }

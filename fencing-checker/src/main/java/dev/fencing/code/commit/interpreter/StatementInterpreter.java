@@ -11,10 +11,12 @@ import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Thrown;
 import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Cases;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import java.util.ArrayList;
@@ -131,8 +133,12 @@ record StatementInterpreter(Interpreter run) {
 
     private State declare(Frame frame, Object declaration, State.Result value) {
         LocalVariable variable = frame.syntax().declaredBy(declaration);
-        State.Result typed =
-                run.typed(frame, variable.span(), frame.body().types().type(variable), value);
+        StaticType type = frame.body().types().type(variable);
+        // The rows that a claim has locked are no claims yet, whether or not a variable holds their list.
+        boolean isLockedList = type.isContainer()
+                && (value.value().object() instanceof RowValue.Batch
+                        || value.value().object() instanceof RowValue.Others);
+        State.Result typed = isLockedList ? value : run.typed(frame, variable.span(), type, value);
         return run.assign(frame, variable, variable.span(), typed);
     }
 
@@ -247,40 +253,30 @@ record StatementInterpreter(Interpreter run) {
         Frame frame = outer.nested();
         List<State> ends = new ArrayList<>();
         for (State.Result selected : values(frame, Optional.of(selector), entry)) {
-            Optional<Statement.Case> match = cases.stream()
-                    .filter(each -> selected.value().constant().isKnown()
-                            && each.labels().stream().anyMatch(label -> KnownValues.matches(selected.value(), label)))
-                    .findFirst();
-            List<State> unmatched = run.tracker
-                    .tests()
-                    .selecting(
-                            frame,
-                            selected,
-                            cases.stream()
-                                    .flatMap(each -> each.labels().stream())
-                                    .toList(),
-                            false);
-            List<State> open = List.of();
+            Tracked value = selected.value();
+            List<State> unmatched = List.of(selected.state());
+            List<List<State>> starts = new ArrayList<>();
             for (Statement.Case each : cases) {
-                State start = selected.state();
-                for (Expression label : each.labels()) {
-                    start = run.expressions.bind(frame, label, start.giving(selected.value()));
-                }
-                boolean enters =
-                        match.isEmpty() || BodySyntax.position(match.stream().toList(), each) == 0;
-                List<State> starts = each.labels().isEmpty()
-                        ? unmatched
-                        : run.tracker.tests().selecting(frame, start.giving(selected.value()), each.labels(), true);
-                open = all(frame, each.body(), State.merge(enters ? both(open, starts) : open));
+                List<State.Result> tests = unmatched.stream()
+                        .flatMap(state -> selects(frame, selector, each, state.giving(value)).stream())
+                        .toList();
+                starts.add(State.where(tests, true));
+                unmatched = State.merge(State.where(tests, false));
+            }
+            List<State> open = List.of();
+            for (int i = 0; i < cases.size(); i++) {
+                Statement.Case each = cases.get(i);
+                open = all(
+                        frame,
+                        each.body(),
+                        State.merge(both(open, each.labels().isEmpty() ? unmatched : starts.get(i))));
                 if (each.arrow()) {
                     ends.addAll(open);
                     open = List.of();
                 }
             }
             ends.addAll(open);
-            if (match.isEmpty()
-                    && !exhaustive
-                    && cases.stream().noneMatch(each -> each.labels().isEmpty())) {
+            if (!exhaustive && cases.stream().noneMatch(each -> each.labels().isEmpty())) {
                 ends.addAll(unmatched);
             }
         }
@@ -289,6 +285,53 @@ record StatementInterpreter(Interpreter run) {
         results.addAll(exhaustive ? frame.exits().take(Exits.Kind.YIELD, UNLABELLED) : List.of());
         frame.exits().all().forEach(outer.exits()::add);
         return State.Result.merge(results);
+    }
+
+    /** Tests a case like the condition of an {@code if}. The default case gets only what all others have left. */
+    private List<State.Result> selects(Frame frame, Expression selector, Statement.Case clause, State.Result selected) {
+        List<Expression> labels = Cases.labels(clause);
+        State state = selected.state();
+        if (labels.isEmpty()) {
+            return List.of(state.giving(false));
+        } else if (!(labels.get(0) instanceof Expression.TypePattern)) {
+            List<Tracked> tests = labels.stream()
+                    .map(label -> Tracked.of(isEqual(frame, selected.value(), label)))
+                    .toList();
+            return Stream.of(true, false)
+                    .filter(truth -> truth
+                            ? tests.stream().anyMatch(each -> each.mayBe(true))
+                            : tests.stream().allMatch(each -> each.mayBe(false)))
+                    .flatMap(truth -> run.tracker.tests().selecting(frame, selected, labels, truth).stream()
+                            .map(each -> each.giving(truth)))
+                    .toList();
+        }
+        Expression.TypePattern pattern = (Expression.TypePattern) labels.get(0);
+        String type = run.qualified(frame, pattern.type().name());
+        if (pattern.components().isEmpty()
+                && (type.equals(Names.OBJECT)
+                        || Names.unboxed(type)
+                                .equals(Names.unboxed(
+                                        frame.body().type(selector).name())))) {
+            // A pattern of the selector's own type only names its value.
+            return guarded(frame, clause, declare(frame, pattern, selected));
+        }
+        State tested = run.tracker.tests().usedOtherwise(List.of(selected.value()), state);
+        return both(
+                guarded(frame, clause, run.expressions.bind(frame, pattern, tested.giving(selected.value()))),
+                List.of(tested.giving(false)));
+    }
+
+    /** The label of an enum constant need not be in scope, so only its name is compared. */
+    private static Constant isEqual(Frame frame, Tracked selector, Expression label) {
+        return selector.constant().kind() == Constant.Kind.ENUM
+                ? Constant.of(KnownValues.matches(selector, label))
+                : KnownValues.apply("==", List.of(selector, Tracked.of(KnownValues.of(frame.body(), label))));
+    }
+
+    private List<State.Result> guarded(Frame frame, Statement.Case clause, State matched) {
+        return Cases.guard(clause)
+                .map(guard -> run.expressions.evaluate(frame, guard, matched))
+                .orElse(List.of(matched.giving(true)));
     }
 
     private List<State> attempt(Frame outer, Statement.Try attempt, List<State> entry) {

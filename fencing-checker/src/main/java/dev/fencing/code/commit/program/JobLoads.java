@@ -61,7 +61,14 @@ public final class JobLoads {
 
     public boolean isOfJpa(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
-        return model.sql().declared().isRepository(owner) || ManagedEntities.isOfJpa(owner);
+        // Without a class path, a query has the type of its list of results.
+        boolean runsQuery = (call.name().startsWith("getResult") || call.name().startsWith("getSingleResult"))
+                && body.targets(call).isEmpty()
+                && body.syntax()
+                        .chain(call)
+                        .anyMatch(each ->
+                                ManagedEntities.isSession(body.type(each).name()));
+        return runsQuery || model.sql().declared().isRepository(owner) || ManagedEntities.isOfJpa(owner);
     }
 
     /** Whether a call of a library may load a job, or an entity through which one can be loaded. */

@@ -219,7 +219,8 @@ final class Aspects {
     private static boolean isUndisturbed(Object function, Expression call, boolean isReturned) {
         return Trees.find(function, Statement.class)
                 .filter(each -> each.span().contains(call.span()))
-                .allMatch(each -> passesThrough(each, call) || (each instanceof Statement.If && isReturned));
+                .allMatch(each -> passesThrough(each, call)
+                        || ((each instanceof Statement.If || each instanceof Statement.Choose) && isReturned));
     }
 
     /** Before the call, the variable may have any value. */
@@ -227,6 +228,9 @@ final class Aspects {
         return syntax.variable(name).stream()
                 .flatMap(variable -> syntax.sources().assigned(variable).stream())
                 .filter(value -> value.span().end() > call.span().start())
+                .map(value -> syntax.isReassigned(value)
+                        ? value
+                        : syntax.initialValue(value).orElse(value))
                 .toList()
                 .equals(List.of(call));
     }

@@ -245,8 +245,7 @@ public final class ExecutedSql {
     /** Returns the query that {@code find(Job.class, id, PESSIMISTIC_WRITE)} stands for. */
     public Optional<Sql> lockingFind(TypedBody body, Expression.Call call) {
         if (!call.name().equals("find")
-                || call.arguments().size() != 3
-                || !EntityLocking.locksRows(Trees.nameOf(call.arguments().get(2)))
+                || call.arguments().stream().skip(2).map(Trees::nameOf).noneMatch(EntityLocking::locksRows)
                 || !ManagedEntities.isSession(body.owner(call))) {
             return Optional.empty();
         }
@@ -259,7 +258,7 @@ public final class ExecutedSql {
                                             + table.keyColumns().get(0) + " = ?1")),
                             entities,
                             true);
-                    Optional<String> flaw = new LateLocks(graph).ofFind(entity);
+                    Optional<String> flaw = new LateLocks(graph).ofFind(body, call, entity);
                     return new Sql(
                             flaw.isPresent() ? role.withoutCheck(flaw) : role,
                             Operation.Outcome.NOTHING,
@@ -306,8 +305,9 @@ public final class ExecutedSql {
         summaries.body(module.methods().callee(member)).ifPresent(body -> {
             ClaimValues values = new ClaimValues(body);
             for (Expression call : body.callsInOrder()) {
-                Optional<Mention> lock =
-                        Optional.of(new Mention(member, call)).filter(any -> LockedQueries.isLocked(call));
+                Optional<Mention> lock = Optional.of(new Mention(member, call))
+                        .filter(any -> !body.executedBy(call).isEmpty()
+                                && LockedQueries.isLocked(body.types().syntax(), call));
                 for (MethodState.Execution each : body.executedBy(call)) {
                     declaredSql
                             .texts(each.use())

@@ -6,10 +6,13 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Recognises the queries whose rows JPA locks, and those that Spring Data derives from a method's name. */
 public final class LockedQueries {
@@ -23,9 +26,29 @@ public final class LockedQueries {
                         && Attribute.constants(each, "value").stream().anyMatch(EntityLocking::locksRows));
     }
 
-    /** Whether a chain of calls sets such a lock. */
-    public static boolean isLocked(Expression call) {
-        return Trees.chain(call).stream().anyMatch(LockedQueries::setsLock);
+    /**
+     * Whether a query has such a lock when a call runs it: from its chain, or from a statement that always follows its
+     * variable.
+     */
+    public static boolean isLocked(BodySyntax syntax, Expression call) {
+        return syntax.chain(call)
+                .takeWhile(each -> !syntax.isReassigned(each) && !EntityLocking.takesQuery(Trees.methodOf(each)))
+                .flatMap(each -> each instanceof Expression.Call step ? Stream.of(step) : earlierSettings(syntax, each))
+                .anyMatch(LockedQueries::setsLock);
+    }
+
+    private static Stream<Expression.Call> earlierSettings(BodySyntax syntax, Expression query) {
+        return syntax.usesOf(query)
+                .flatMap(use -> syntax.calledOn(use).stream())
+                .map(syntax::lastOfChain)
+                .filter(last -> last.span().end() <= query.span().start()
+                        && syntax.container(last)
+                                        .filter(Statement.Run.class::isInstance)
+                                        .flatMap(syntax::container)
+                                        .orElse(null)
+                                instanceof Statement.Block block
+                        && block.span().contains(query.span()))
+                .flatMap(last -> Trees.chain(last).stream());
     }
 
     /** Whether one call of such a chain does. */
