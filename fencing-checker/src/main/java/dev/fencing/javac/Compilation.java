@@ -18,6 +18,7 @@ import com.sun.tools.javac.util.JCDiagnostic;
 import com.sun.tools.javac.util.Log;
 import dev.fencing.baseline.BaselineException;
 import dev.fencing.code.ConfiguredModule;
+import dev.fencing.code.GeneratedRepositories;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
@@ -255,11 +256,27 @@ final class Compilation {
         Log.instance(context).error(new JCDiagnostic.Error("compiler", "proc.messager", "Fencing: " + sentence));
     }
 
+    /** Without a folder for generated sources, processors write them beside the classes. */
+    private boolean isGenerated(CompilationUnitTree unit) throws IOException {
+        SearchPaths paths = new SearchPaths(context.get(JavaFileManager.class));
+        URI file = unit.getSourceFile().toUri();
+        return "file".equals(file.getScheme())
+                && Stream.concat(
+                                paths.of(StandardLocation.SOURCE_OUTPUT).stream(),
+                                paths.of(StandardLocation.CLASS_OUTPUT).stream())
+                        .anyMatch(folder -> Path.of(file)
+                                .normalize()
+                                .startsWith(folder.toAbsolutePath().normalize()));
+    }
+
     private SourceFile sourceFile(CompilationUnitTree unit) {
         try {
             String source = unit.getSourceFile().getCharContent(true).toString();
             String path = unit.getSourceFile().toUri().toString();
-            return DeclarationTrees.sourceFile(unit, positions, symbols, path, source);
+            SourceFile file = DeclarationTrees.sourceFile(unit, positions, symbols, path, source);
+            return GeneratedRepositories.isOne(source) && isGenerated(unit)
+                    ? GeneratedRepositories.withoutImplementation(file)
+                    : file;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,6 +10,7 @@ import dev.fencing.report.Coverage;
 import dev.fencing.report.Printable;
 import dev.fencing.report.Report;
 import dev.fencing.rule.Severity;
+import dev.fencing.source.JavaFile;
 import dev.fencing.table.DeclarationException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,7 +56,11 @@ public record GeneratedSources(ModuleConfig module, Map<String, Path> files, Lis
                 if (file.toString().endsWith(".java")
                         && Stream.concat(Stream.of(file), originals)
                                 .map(ledger::path)
-                                .noneMatch(read::contains)) {
+                                .noneMatch(read::contains)
+                        && ledger.separate()
+                                .load(file)
+                                .filter(each -> new JavaFile(each.path(), each.text()).implementsRepository())
+                                .isEmpty()) {
                     files.put(ledger.path(file), file);
                 }
             }

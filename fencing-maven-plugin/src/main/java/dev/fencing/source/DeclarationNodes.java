@@ -78,8 +78,21 @@ final class DeclarationNodes {
                             ? SourceFile.Import.ofModule(each.getNameAsString())
                             : new SourceFile.Import(each.getNameAsString(), each.isStatic(), each.isAsterisk()));
         }
-        List<TypeDeclaration> types =
-                unit.getTypes().stream().map(each -> type(each, name)).toList();
+        List<TypeDeclaration> types = new ArrayList<>();
+        for (com.github.javaparser.ast.body.TypeDeclaration<?> each : unit.getTypes()) {
+            if (each instanceof ClassOrInterfaceDeclaration implicit && implicit.isCompact()) {
+                // The parser gives the classes of all compact source files one name. javac takes it from the file.
+                int slash = path.lastIndexOf('/');
+                implicit.setName(path.substring(slash + 1)
+                        .replaceFirst("(?<=.)\\.java$", "")
+                        .replace('.', '_'));
+                imports.add(SourceFile.Import.ofModule("java.base"));
+                // No code can name such a class, so its folder can tell it from another Main.
+                types.add(type(each, path.substring(0, slash + 1).replaceAll("[./]", "_")));
+            } else {
+                types.add(type(each, name));
+            }
+        }
         return new SourceFile(path, source.original(), name, onPackage, imports, types);
     }
 

@@ -1,8 +1,16 @@
 package dev.fencing.source;
 
+import dev.fencing.code.GeneratedRepositories;
+
 /**
  * A Java source file.
  *
  * @param path as reports name it, relative to the project, with forward slashes
  */
-public record JavaFile(String path, String text) {}
+public record JavaFile(String path, String text) {
+
+    /** Whether a generated file only implements a repository, whose interface is checked instead. */
+    public boolean implementsRepository() {
+        return GeneratedRepositories.isOne(text);
+    }
+}

@@ -35,7 +35,8 @@ public enum CallbackUse {
 
     /** Looks up a method. The steps of a stream are not listed, because they depend on the whole pipeline. */
     public static CallbackUse of(String type, String method) {
-        if (MEASURES.matcher(type + "." + method).matches()) {
+        if (MEASURES.matcher(type + "." + method).matches()
+                || (type.equals(JavaUtil.CARRIER) && (method.equals("run") || method.equals("call")))) {
             return ONCE;
         } else if (visitsElements(type, method)) {
             return FOR_EACH_ELEMENT;

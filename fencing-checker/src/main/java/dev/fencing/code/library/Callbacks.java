@@ -103,6 +103,7 @@ public final class Callbacks {
     /** Whether the method takes a {@code Runnable}, although its name does not tell. */
     public static boolean takesRunnable(String owner, String method) {
         return method.startsWith("thenRun")
+                || (method.equals("run") && owner.equals(JavaUtil.CARRIER))
                 || (method.equals("<init>") && owner.endsWith("Thread"))
                 || (method.equals("execute") && (owner.endsWith("Executor") || owner.endsWith("ExecutorService")));
     }

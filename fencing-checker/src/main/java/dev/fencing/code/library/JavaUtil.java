@@ -8,6 +8,8 @@ import dev.fencing.code.library.Operation.Returns;
  */
 final class JavaUtil {
 
+    static final String CARRIER = "java.lang.ScopedValue.Carrier";
+
     private static final String UTIL = "java.util.";
     private static final String TEXT = "java.lang.String";
 
@@ -31,6 +33,9 @@ final class JavaUtil {
                     UTIL + "StringJoiner",
                     UTIL + "stream.Stream")
             .method(new Returns("java.lang.Object[]"), "toArray")
+            .types(UTIL + "stream.Gatherer", UTIL + "stream.Gatherers")
+            .types("java.lang.ScopedValue", CARRIER)
+            .method(new Returns(CARRIER), "where")
             .types(UTIL + "Arrays")
             .method(new Operation.IgnoresSql(), "toString", "deepToString", "hashCode", "equals")
             .types("java.lang.StringBuilder", "java.lang.StringBuffer")

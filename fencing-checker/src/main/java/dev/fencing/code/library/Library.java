@@ -126,6 +126,7 @@ public record Library(
                 .filter(each -> each instanceof Operation.Binds
                         || each instanceof Operation.Executes
                         || each instanceof Operation.Batches
+                        || each instanceof Operation.BindsRows
                         || each instanceof Operation.FetchesResult)
                 .distinct()
                 .toList();

@@ -107,6 +107,9 @@ public sealed interface Operation {
     /** Binds values to a prepared statement and returns the statement. */
     record Binds(Values values) implements Operation {}
 
+    /** Adds rows to a batch: one from a list, a map or a callback, or {@code several} from parameter objects. */
+    record BindsRows(boolean several) implements Operation {}
+
     /** Executes a prepared statement, and may also bind values. */
     record Executes(Outcome outcome, Values values) implements Operation {
         Executes(Outcome outcome) {

@@ -65,6 +65,10 @@ public final class SpringJdbc {
             .method(new Binds(new Values.ByName(0)), "params", "paramSource")
             .method(new Executes(Outcome.COUNT), "update")
             .method(new Executes(Outcome.ROWS), "query")
+            .types(CORE + "simple.JdbcClient.BatchSpec")
+            .method(new Operation.BindsRows(false), "entry")
+            .method(new Operation.BindsRows(true), "entries")
+            .method(new Executes(Outcome.COUNT), "update")
             .types(
                     CORE + "simple.SimpleJdbcInsert",
                     CORE + "simple.SimpleJdbcInsertOperations",

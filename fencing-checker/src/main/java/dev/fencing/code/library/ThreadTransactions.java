@@ -77,6 +77,9 @@ public final class ThreadTransactions {
         return (type.startsWith("io.github.resilience4j.retry.")
                         && method.startsWith("decorate")
                         && !method.endsWith("Stage"))
+                // A gatherer runs where its stream does, apart from that of mapConcurrent.
+                || (type.equals("java.util.stream.Gatherers") && (method.equals("fold") || method.equals("scan")))
+                || (type.startsWith("java.util.stream.Gatherer") && method.startsWith("of"))
                 || (type.startsWith("io.micrometer.") && method.matches("wrap(?:Checked)?"));
     }
 

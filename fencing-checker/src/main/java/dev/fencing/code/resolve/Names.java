@@ -42,6 +42,7 @@ public final class Names {
             "StringBuilder",
             "StringBuffer",
             "CharSequence",
+            "ScopedValue",
             "Object",
             "Class",
             "Long",

@@ -41,7 +41,13 @@ public enum NoRow {
             if (isFlag(types.type(call).name())) {
                 return FALSE;
             }
-            return output == ClaimOutput.COUNT && StatementApis.returnsOneCount(call.name()) ? ZERO : WRAPPED_ZERO;
+            // The update() of JdbcClient's batch returns an array.
+            boolean isBatch = types.syntax()
+                    .chain(call)
+                    .anyMatch(step -> Trees.methodOf(step).equals("batch"));
+            return output == ClaimOutput.COUNT && StatementApis.returnsOneCount(call.name()) && !isBatch
+                    ? ZERO
+                    : WRAPPED_ZERO;
         } else if (outcome != Operation.Outcome.ROWS
                 || output == ClaimOutput.ANY_ROWS
                 || output == ClaimOutput.ANY_COUNT) {

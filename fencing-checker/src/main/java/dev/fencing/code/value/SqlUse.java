@@ -11,6 +11,7 @@ import dev.fencing.sql.BoundValue;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -110,6 +111,7 @@ public final class SqlUse {
     private final Map<Value.Keyed, String> sources = new LinkedHashMap<>();
     private final PositionalBindings positional = new PositionalBindings();
 
+    private final List<SqlUse> rows = new ArrayList<>();
     private final Set<Span> discarded = new LinkedHashSet<>();
     private Optional<String> generated = Optional.empty();
     private Optional<String> kind = Optional.empty();
@@ -183,6 +185,13 @@ public final class SqlUse {
         named = named.merge(name, value);
     }
 
+    /** Adds a row to a batch, and returns the use that takes its values. It inherits none from the other rows. */
+    public SqlUse addRow() {
+        SqlUse row = new SqlUse(text, at, run, library, language);
+        rows.add(row);
+        return row;
+    }
+
     public Rebinding rebinding() {
         return rebinding;
     }
@@ -194,6 +203,7 @@ public final class SqlUse {
 
     /** Takes the bindings as they are when the statement is executed or batched. */
     public void complete() {
+        rows.forEach(SqlUse::complete);
         // A library may read a parameter source only now.
         sources.forEach((source, prefix) -> source.entries().all().forEach((name, value) -> {
             if (named.find(prefix + name)
@@ -329,6 +339,9 @@ public final class SqlUse {
 
     /** Returns every value that is known to be bound. */
     public Stream<Bound> allBound(SqlParser parser) {
+        if (!rows.isEmpty()) {
+            return rows.stream().flatMap(row -> row.allBound(parser));
+        }
         return Stream.concat(
                 named.all().values().stream(),
                 Expansion.of(text).stream()
@@ -340,6 +353,12 @@ public final class SqlUse {
     }
 
     private Optional<Bound> find(String written, int ordinal, Placeholders parameters) {
+        if (!rows.isEmpty()) {
+            return rows.stream()
+                    .map(row -> row.bound(written, ordinal, parameters)
+                            .orElseGet(() -> new Bound(new Bindings.Source.Unknown(), at)))
+                    .reduce(Bound::or);
+        }
         // An expression may call an accessor instead of naming a property: :#{#token.epoch()}
         String name = written.replace("(", "").replace(")", "");
         if (!name.isEmpty()) {

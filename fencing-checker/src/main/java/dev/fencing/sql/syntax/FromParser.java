@@ -115,6 +115,8 @@ final class FromParser {
                 columns = code.columnNames(at);
                 at = code.next(at);
             }
+        } else if (kind.get() == Kind.TABLE && start == 0) {
+            alias = ImplicitAlias.of(code.part(start, at));
         }
         skipHints();
         List<TableSource> members = kind.get() == Kind.JOIN && depth < Limit.JOIN_DEPTH.value()

@@ -9,6 +9,7 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.script.Batch;
 import dev.fencing.sql.syntax.FromClause;
+import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.sql.syntax.WithClause.CommonTable;
 import dev.fencing.write.NestedSql;
@@ -201,7 +202,11 @@ final class ParseContext {
     }
 
     Target target(TableNames.Found table, Optional<String> alias) {
-        return new Target(table.name(), alias, code.part(table.start(), table.end()));
+        // In the body of a routine, "this" is a parameter, and not JPQL's implicit alias.
+        boolean isParameter = level > 0
+                && alias.equals(Optional.of("this"))
+                && Keywords.tableAlias(code, table.end(), code.size()).isEmpty();
+        return new Target(table.name(), isParameter ? Optional.empty() : alias, code.part(table.start(), table.end()));
     }
 
     /**

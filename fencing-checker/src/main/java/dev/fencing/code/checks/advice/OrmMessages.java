@@ -10,6 +10,10 @@ import dev.fencing.table.FencedTable;
 public final class OrmMessages {
 
     public static final String MUTABLE = "Remove @Immutable, and change the entity in a fenced transaction.";
+    public static final String NATIVE_UPDATE =
+            "Use a native query, such as @Query(nativeQuery = true) or createNativeQuery, with the names of the table and its columns."
+                    + " With a JPQL update in a repository, the application fails to start.";
+
     public static final String KEEP_EPOCH = "Remove the assignment. LockedLoad stores the claim's epoch.";
 
     private OrmMessages() {}

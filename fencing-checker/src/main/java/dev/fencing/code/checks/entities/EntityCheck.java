@@ -141,7 +141,10 @@ public record EntityCheck(ProgramIndex module, Declarations declarations) {
                                         use.at(),
                                         Optional.of(table.name().toString()),
                                         "Hibernate 7 rejects this update, because the entity is @Immutable.",
-                                        Optional.of(OrmMessages.MUTABLE))));
+                                        Optional.of(
+                                                table.hasEpochColumn()
+                                                        ? OrmMessages.NATIVE_UPDATE
+                                                        : OrmMessages.MUTABLE))));
             }
         }
     }

@@ -80,6 +80,17 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
         }
     }
 
+    /** Binds an entry of a batch, or the join of {@code several} parameter objects. */
+    void row(Expression entry, SqlUse row, boolean several) {
+        Expression argument = inside(entry);
+        if (several || isNamed(argument)) {
+            row.bindAll(given.named(argument, evaluator.read(argument)));
+        } else if (!binder(argument, row)) {
+            bindNext(row, argument, false);
+        }
+        row.complete();
+    }
+
     /** Binds the join of all rows of a batch. */
     private void bindRows(SqlUse use, Value rows, Span at) {
         if (rows instanceof Value.Row all) {

@@ -420,6 +420,10 @@ public final class StatementModel implements LibraryModel {
             if (operation instanceof Operation.Binds binds && bound.one(call, use, binds.values())) {
                 return new Value.Prepared(use);
             }
+            if (operation instanceof Operation.BindsRows rows) {
+                call.arguments().forEach(each -> bound.row(each, use.addRow(), rows.several()));
+                return new Value.Prepared(use);
+            }
             if (operation instanceof Operation.Executes executes) {
                 if (executes.values() instanceof Values.None) {
                     others(call, -1);
