@@ -86,7 +86,7 @@ public abstract class FencingTask extends DefaultTask {
         ExecResult result = getExec().javaexec(java -> {
             newestJdk(projects).ifPresent(jdk -> java.setExecutable(new File(jdk, "bin/java")));
             java.classpath(jar.toFile());
-            java.getMainClass().set("dev.fencing.cli.GradleMain");
+            java.getMainClass().set("dev.fencing.cli.PluginMain");
             // A check usually ends before the optimising compiler pays off. TunedJvm explains the other options.
             java.jvmArgs(
                     "-XX:TieredStopAtLevel=1",

@@ -165,8 +165,7 @@ public final class BuildRun {
         boolean needsClasses =
                 !report.coverage().tables().containsAll(DeclaredNames.sorted(DeclaredElsewhere.in(built)))
                         || (!report.findings().isEmpty() && built.stream().anyMatch(BuildRun::hasClasses));
-        return !needsClasses
-                && known.state().covers(InputState.of(module.config(), LoadedModule.read(module.config())));
+        return !needsClasses && known.state().covers(InputState.now(module.config()));
     }
 
     /** A resource folder may hold an index too. */

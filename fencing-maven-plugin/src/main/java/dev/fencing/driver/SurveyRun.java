@@ -124,6 +124,7 @@ public final class SurveyRun {
                     .forEach(part -> unread.add(part.path() + ": " + part.reason()));
         });
         program.sources().unreadable().forEach(path -> unread.add(path + ": It cannot be parsed as Java."));
+        unread.addAll(program.libraryWarnings());
         JobTableSurvey.Result tables = claims.find(
                 results.values().stream().map(ProgramCheck.Found::schema).toList(), today, progress);
         computed.addAll(tables.computed());

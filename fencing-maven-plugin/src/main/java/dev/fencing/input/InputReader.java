@@ -32,6 +32,7 @@ import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.MappedClass;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +78,11 @@ public final class InputReader {
     /** The paths of the files whose SQL is known to be executed, such as migrations and MyBatis mappers. */
     private final Set<String> executed = new HashSet<>();
 
-    private InputReader(InputLedger ledger, DialectChoice dialects) {
+    /** The configured baseline, which may have any name. */
+    private final List<Path> baselines;
+
+    public InputReader(InputLedger ledger, DialectChoice dialects, List<Path> baselines) {
+        this.baselines = baselines;
         this.ledger = ledger;
         this.dialects = dialects;
     }
@@ -91,9 +96,17 @@ public final class InputReader {
      */
     public static Inputs read(
             List<Location> locations, Project project, Path root, Charset encoding, DialectChoice dialects) {
-        InputReader reader = new InputReader(new InputLedger(root, encoding, project), dialects);
-        reader.discover(locations);
-        return reader.inputs();
+        return new InputReader(new InputLedger(root, encoding, project), dialects, List.of()).read(locations, true);
+    }
+
+    /**
+     * The same, once for each reader.
+     *
+     * @param expandsMappers false if the result only serves to tell whether a file has changed
+     */
+    public Inputs read(List<Location> locations, boolean expandsMappers) {
+        discover(locations);
+        return inputs(expandsMappers);
     }
 
     private void discover(List<Location> locations) {
@@ -118,14 +131,23 @@ public final class InputReader {
     }
 
     private void add(Path file, Origin origin) {
-        if (file.endsWith("fencing-baseline.json")) {
+        if (file.endsWith("fencing-baseline.json") || baselines.stream().anyMatch(each -> isSame(each, file))) {
             ledger.exclude(ledger.path(file), "a baseline, which only quotes statements");
             return;
         }
         found.merge(file, origin, (one, other) -> one.compareTo(other) > 0 ? one : other);
     }
 
-    private Inputs inputs() {
+    /** Either path may lead through a link. */
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    private Inputs inputs(boolean expandsMappers) {
         ConfigSources.Result sources = ConfigSources.read(found.keySet(), ledger);
         List<Map<String, Setting>> config = sources.configurations();
         FlywayReader flyway = new FlywayReader(config, ledger, dialects);
@@ -151,8 +173,8 @@ public final class InputReader {
         histories.addAll(liquibase.histories());
         List<SqlSource> scripts = scripts(histories, flyway, init);
 
-        List<MapperStatement> statements =
-                new ArrayList<>(MapperFiles.statements(of(FileKind.MAPPER), ledger, dialects));
+        List<MapperStatement> statements = new ArrayList<>(
+                expandsMappers ? MapperFiles.statements(of(FileKind.MAPPER), ledger, dialects) : List.of());
         List<SqlSource> entityWrites = new ArrayList<>();
         List<MappedClass> mapped = new ArrayList<>();
         for (TextFile file : of(FileKind.MAPPING)) {

@@ -1,22 +1,24 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.GeneratedSources;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.Outputs;
-import dev.fencing.report.Report;
+import dev.fencing.process.Analysis;
+import dev.fencing.process.ModuleVerdict;
+import dev.fencing.process.Request;
 import dev.fencing.table.DeclarationException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 
@@ -26,26 +28,32 @@ import org.apache.maven.project.MavenProject;
  * never be built. The modules that will not ask are judged too, and a {@code Selection} hands their findings over. Only
  * Kotlin code, which must be compiled first, {@linkplain WaitingChecks delays} a module's verdict.
  */
-abstract class AbstractCheckMojo extends AbstractFencingMojo {
+abstract class AbstractCheckMojo extends AbstractAnalysisMojo {
 
     /**
      * What the modules of one Maven run share. It is also their lock.
      *
-     * @param runs the latest analysis for each execution and policy
+     * @param id tells it from those of other class loaders, which use the same process
+     * @param runs the keys under which the latest check for each execution and policy is kept
      * @param reported the modules that have had their result
      * @param generated the generated sources of those modules, by module
      */
     private record Shared(
-            Map<String, BuildRun> runs, Set<MavenProject> reported, Map<String, GeneratedSources> generated) {
-        Shared() {
-            this(new HashMap<>(), new HashSet<>(), new LinkedHashMap<>());
+            int id, Set<String> runs, Set<MavenProject> reported, Map<String, GeneratedSources> generated) {
+        Shared(MavenSession session) {
+            this(
+                    SessionState.of(session, "checks", AtomicInteger::new).incrementAndGet(),
+                    new HashSet<>(),
+                    new HashSet<>(),
+                    new LinkedHashMap<>());
         }
     }
 
     @Override
     final void run(List<AbstractFencingMojo> goals) throws MojoFailureException {
-        Shared shared =
-                goals().isFromCommandLine() ? new Shared() : SessionState.of(session(), Shared.class, Shared::new);
+        Shared shared = goals().isFromCommandLine()
+                ? new Shared(session())
+                : SessionState.of(session(), Shared.class, () -> new Shared(session()));
         if (!goals().isFromCommandLine()) {
             checkInTurn(shared);
         } else if (goals.size() > 1) {
@@ -119,96 +127,108 @@ abstract class AbstractCheckMojo extends AbstractFencingMojo {
     private void check(Shared shared) throws MojoFailureException {
         Optional<AggregateReport> aggregate = aggregate();
         String execution = goals().execution().getExecutionId();
-        FailOn threshold;
-        Report report;
-        try {
-            threshold = FailOn.named(failOn());
-            // A run that cannot fail promises nothing, so it may go on without a library.
-            report = report(shared, threshold != FailOn.NEVER);
-        } catch (ConfigurationException | DeclarationException wrong) {
-            aggregate.ifPresent(all -> all.addFailure(project(), execution, String.valueOf(wrong.getMessage())));
-            throw wrong;
+        String key = shared.id() + " " + execution + " " + policy();
+        ModuleVerdict verdict;
+        Outputs own;
+        // Another module must not replace the kept check before this one's reports are written.
+        synchronized (shared) {
+            try {
+                verdict = verdict(shared, key, FailOn.named(failOn()));
+            } catch (ConfigurationException | DeclarationException wrong) {
+                aggregate.ifPresent(all -> all.addFailure(project(), execution, String.valueOf(wrong.getMessage())));
+                throw wrong;
+            }
+            own = outputs(ProjectLayout.SARIF, ProjectLayout.HTML);
+            Request.WriteModuleReport write = new Request.WriteModuleReport(
+                    key, Reactor.name(project()), own, ProjectLayout.title(project()), version());
+            aggregate.ifPresentOrElse(
+                    all -> all.add(project(), execution, write),
+                    () -> analysis().run(write));
         }
-        Outputs own = outputs(ProjectLayout.SARIF, ProjectLayout.HTML);
         if (aggregate.isEmpty()) {
-            publish(report, threshold, own);
+            publish(verdict, own);
             return;
         }
-        aggregate.get().add(project(), execution, report, own);
-        print(report, threshold.fails(report));
+        print(verdict);
         // The path of the merged report is printed once, at the end of the build.
-        if (threshold.fails(report)) {
-            throw new MojoFailureException(threshold.verdict(report));
+        if (verdict.failure().isPresent()) {
+            throw new MojoFailureException(verdict.failure().get());
         }
     }
 
     private Optional<AggregateReport> aggregate() {
         return AggregateReport.root(session())
-                .map(root -> new AggregateReport(session(), root, reactor().modules(), version(), getLog()));
+                .map(root ->
+                        new AggregateReport(session(), root, reactor().modules(), version(), getLog(), analysis()));
     }
 
-    private Report report(Shared shared, boolean complete) {
-        ModuleConfig own = checkedModule(complete);
-        String key = goals().execution().getExecutionId() + " " + policy();
-        synchronized (shared) {
-            if (shared.runs().isEmpty()) {
-                printUnchecked();
-            }
-            BuildRun run = shared.runs().get(key);
-            if (run == null || !(goals().isFromCommandLine() ? run.has(own.name()) : run.isCurrent(own))) {
-                getLog().debug("Analysing this module and those that are still to come.");
-                // A module that has had its turn, or is checked by a lower standard, cannot report for this one.
-                run = BuildRun.of(
-                        withOthers(
-                                List.of(own),
-                                other -> !shared.reported().contains(other.project())
-                                        && ((AbstractCheckMojo) other).policy().equals(policy())),
-                        moduleLog());
-                shared.runs().put(key, run);
-                if (run.anyFails(FailOn.named(failOn()))) {
-                    // If this module were saved as green, the next build could restore all modules and check none.
-                    session().getUserProperties().setProperty("maven.build.cache.skipSave", "true");
-                }
-            }
-            shared.reported().add(project());
-            // Single modules may be empty, but not the whole build. In the life cycle, later modules may still change.
-            if (!allowsEmpty() && project().getModules().isEmpty() && goals().isFromCommandLine()) {
-                run.requireSomething();
-            }
-            Report report = run.report(own.name());
-            if (!allowsEmpty()
-                    && report.coverage().tables().isEmpty()
-                    && report.coverage().analysedAny()) {
-                // Only a module with pom packaging gets here in the life cycle. A later one may still generate a table.
-                if (reactor().modules().size() == 1) {
-                    run.requireSomething();
-                } else if (project().getPackaging().equals("pom")) {
-                    getLog().warn("No table is declared for " + project().getArtifactId()
-                            + ", so its SQL is not checked. Declare one in fencing.tables, or set fencing.allowEmpty.");
-                }
-            }
-            if (project().getFile() != null) {
-                if (shared.generated().isEmpty()) {
-                    SessionState.atEnd(
-                            session(),
-                            () -> warnOfGenerated(List.copyOf(shared.generated().values())));
-                }
-                shared.generated()
-                        .put(own.name(), GeneratedSources.of(own, new ModulePom(project()).generatedRoots(), report));
-            }
-            return report;
+    private ModuleVerdict verdict(Shared shared, String key, FailOn threshold) {
+        // A run that cannot fail promises nothing, so it may go on without a library.
+        ModuleConfig own = checkedModule(threshold != FailOn.NEVER);
+        Analysis analysis = analysis();
+        if (shared.runs().isEmpty()) {
+            printUnchecked();
         }
+        if (!shared.runs().contains(key)
+                || !analysis.run(new Request.HasResult(key, own, !goals().isFromCommandLine()))) {
+            getLog().debug("Analysing this module and those that are still to come.");
+            // A module that has had its turn, or is checked by a lower standard, cannot report for this one.
+            List<ModuleConfig> modules = withOthers(
+                    List.of(own),
+                    other -> !shared.reported().contains(other.project())
+                            && ((AbstractCheckMojo) other).policy().equals(policy()));
+            boolean anyFails = analysis.run(new Request.Check(key, modules, threshold), moduleLog());
+            shared.runs().add(key);
+            if (anyFails) {
+                // If this module were saved as green, the next build could restore all modules and check none.
+                session().getUserProperties().setProperty("maven.build.cache.skipSave", "true");
+            }
+        }
+        shared.reported().add(project());
+        // Single modules may be empty, but not the whole build. In the life cycle, later modules may still change.
+        if (!allowsEmpty() && project().getModules().isEmpty() && goals().isFromCommandLine()) {
+            analysis.run(new Request.RequireSomething(key));
+        }
+        ModuleVerdict verdict = analysis.run(new Request.GetVerdict(key, own.name(), threshold));
+        if (!allowsEmpty() && verdict.lacksTables()) {
+            // Only a module with pom packaging gets here in the life cycle. A later one may still generate a table.
+            if (reactor().modules().size() == 1) {
+                analysis.run(new Request.RequireSomething(key));
+            } else if (project().getPackaging().equals("pom")) {
+                getLog().warn("No table is declared for " + project().getArtifactId()
+                        + ", so its SQL is not checked. Declare one in fencing.tables, or set fencing.allowEmpty.");
+            }
+        }
+        if (project().getFile() != null) {
+            analysis.run(new Request.CheckOutput(key, own)).ifPresent(getLog()::warn);
+            if (shared.generated().isEmpty()) {
+                SessionState.atEnd(
+                        session(),
+                        () -> warnOfGenerated(List.copyOf(shared.generated().values())));
+            }
+            shared.generated()
+                    .put(
+                            own.name(),
+                            analysis.run(
+                                    new Request.ListGenerated(key, own, new ModulePom(project()).generatedRoots())));
+        }
+        return verdict;
     }
 
     /** It runs at the end, so that one analysis serves all modules. */
     private void warnOfGenerated(List<GeneratedSources> all) {
-        if (!session().getResult().hasExceptions()) {
-            GeneratedSources.warning(
-                            all,
-                            () -> withOthers(
-                                    all.stream().map(GeneratedSources::module).toList(), other -> false),
-                            getLog()::info)
+        if (session().getResult().hasExceptions()
+                || all.stream().allMatch(each -> each.files().isEmpty())) {
+            return;
+        }
+        try {
+            List<ModuleConfig> modules =
+                    withOthers(all.stream().map(GeneratedSources::module).toList(), other -> false);
+            analysis()
+                    .run(new Request.CheckGenerated(all, modules), getLog()::info)
                     .ifPresent(getLog()::warn);
+        } catch (ConfigurationException | DeclarationException wrong) {
+            getLog().warn("Generated sources are not checked: " + wrong.getMessage());
         }
     }
 

@@ -3,7 +3,6 @@ package dev.fencing.maven;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.Controls;
-import dev.fencing.driver.FailOn;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.Locations;
 import dev.fencing.driver.ModuleConfig;
@@ -13,8 +12,9 @@ import dev.fencing.driver.TableIndexes;
 import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.input.file.Project;
+import dev.fencing.process.Analysis;
+import dev.fencing.process.ModuleVerdict;
 import dev.fencing.report.ConsoleReport;
-import dev.fencing.report.Report;
 import dev.fencing.table.DeclarationException;
 import java.nio.file.Path;
 import java.util.List;
@@ -199,6 +199,15 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         return "never";
     }
 
+    /** Returns where the goal's requests run. */
+    Analysis analysis() {
+        return Analysis.inThisJvm();
+    }
+
+    final PluginDescriptor plugin() {
+        return plugin;
+    }
+
     final boolean isSkipped() {
         return skip;
     }
@@ -290,6 +299,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     private ModuleConfig module(Role role, ModulePom.Tables own, boolean complete, Consumer<String> warnings) {
+        // Its process starts while Maven resolves the libraries.
+        Analysis analysis = analysis();
         ProjectLayout layout = ProjectLayout.of(project, session);
         Reactor reactor = reactor();
         UsedModules used = UsedModules.of(project, reactor.modules());
@@ -319,7 +330,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                                 commandLine,
                                 // Maven records a phase when the next one begins.
                                 project.hasLifecyclePhase("process-resources")),
-                new BuildDeclarations(reactor, project, group, commandLine, warnings).addTo(libraries, own),
+                new BuildDeclarations(reactor, analysis, project, group, commandLine, warnings).addTo(libraries, own),
                 dialect,
                 CompilerRelease.of(project),
                 Optional.ofNullable(encoding).orElse("UTF-8"),
@@ -366,14 +377,13 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         return ModuleDependencies.of(project, reactor.modules(), places::libraries);
     }
 
-    /** Writes and prints a report that is not merged with others, and fails if a finding reaches the threshold. */
-    final void publish(Report report, FailOn threshold, Outputs outputs) throws MojoFailureException {
-        outputs.write(report, ProjectLayout.title(project), plugin.getVersion());
-        print(report, threshold.fails(report));
+    /** Prints a written report that is not merged with others, and fails if a finding reaches the threshold. */
+    final void publish(ModuleVerdict verdict, Outputs outputs) throws MojoFailureException {
+        print(verdict);
         getLog().info("Report: " + outputs.html());
         getLog().info("SARIF: " + outputs.sarif());
-        if (threshold.fails(report)) {
-            throw new MojoFailureException(threshold.verdict(report) + ". Report: " + outputs.html());
+        if (verdict.failure().isPresent()) {
+            throw new MojoFailureException(verdict.failure().get() + ". Report: " + outputs.html());
         }
     }
 
@@ -384,15 +394,15 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     /** Logs errors as warnings unless they fail the build. */
-    final void print(Report report, boolean fails) {
-        if (ProjectLayout.of(project, session).isAggregator() && report.isEmpty()) {
+    final void print(ModuleVerdict verdict) {
+        if (ProjectLayout.of(project, session).isAggregator() && verdict.isEmpty()) {
             getLog().debug("Nothing to scan in this aggregator module.");
             return;
         }
-        for (ConsoleReport.Message message : ConsoleReport.of(report)) {
+        for (ConsoleReport.Message message : verdict.messages()) {
             switch (message.level()) {
                 case ERROR -> {
-                    if (fails) {
+                    if (verdict.failure().isPresent()) {
                         getLog().error(message.text());
                     } else {
                         getLog().warn(message.text());

@@ -2,10 +2,10 @@ package dev.fencing.maven;
 
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.Outputs;
-import dev.fencing.input.file.ReportPath;
+import dev.fencing.process.Analysis;
+import dev.fencing.process.Request;
 import dev.fencing.report.BuildReport;
 import dev.fencing.report.ModuleReport;
-import dev.fencing.report.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,16 +33,24 @@ final class AggregateReport {
     private final List<MavenProject> modules;
     private final String version;
     private final Log log;
+    private final Analysis analysis;
 
     /** A {@link ModuleReport} by module and execution id. Modules can load that class separately. Also the lock. */
     private final Map<String, Map<String, Object>> results;
 
-    AggregateReport(MavenSession session, MavenProject root, List<MavenProject> modules, String version, Log log) {
+    AggregateReport(
+            MavenSession session,
+            MavenProject root,
+            List<MavenProject> modules,
+            String version,
+            Log log,
+            Analysis analysis) {
         this.session = session;
         this.root = root;
         this.modules = modules;
         this.version = version;
         this.log = log;
+        this.analysis = analysis;
         this.results = SessionState.of(session, "results " + version, HashMap::new);
     }
 
@@ -65,15 +73,13 @@ final class AggregateReport {
     }
 
     /** Writes a module's own files and then the merged ones. An absolute path in an option makes them the same. */
-    void add(MavenProject module, String execution, Report report, Outputs own) {
+    void add(MavenProject module, String execution, Request.WriteModuleReport own) {
         Path from = ProjectLayout.of(module, session).root();
         Path to = ProjectLayout.of(root, session).root();
-        ModuleReport result = ModuleReport.of(
-                module.getArtifactId(),
-                report,
-                path -> from.equals(to) ? path : ReportPath.of(to, ReportPath.resolve(from, path)));
+        ModuleReport result =
+                analysis.run(new Request.Summarise(own.key(), own.module(), module.getArtifactId(), from, to));
         synchronized (results) {
-            own.write(report, ProjectLayout.title(module), version);
+            analysis.run(own);
             put(module, execution, result);
         }
     }
@@ -89,17 +95,29 @@ final class AggregateReport {
             SessionState.atEnd(session, this::finish);
         }
         results.computeIfAbsent(Reactor.name(module), name -> new TreeMap<>()).put(execution, result);
-        outputs().write(merged(), version);
+        write(merged());
+    }
+
+    /** Returns the summary. */
+    private String write(BuildReport report) {
+        Request<String> request = new Request.WriteBuildReport(report, outputs(), version);
+        try {
+            return analysis.run(request);
+        } catch (ConfigurationException failed) {
+            // If the process is lost, the build fails, and the previous report must not stay in place.
+            return Analysis.inThisJvm().run(request);
+        }
     }
 
     private void finish() {
         synchronized (results) {
             try {
                 BuildReport report = merged();
-                Outputs outputs = outputs();
+
                 // An aggregator that is not the parent is built last, so its clean phase deletes the files.
-                outputs.write(report, version);
-                log.info("Fencing, all modules: " + report.summary() + ". Report: " + outputs.html());
+                String summary = write(report);
+                log.info("Fencing, all modules: " + summary + ". Report: "
+                        + outputs().html());
                 if (report.modules().stream().map(ModuleReport::description).anyMatch(STOPPED::equals)) {
                     log.warn(STOPPED);
                 }

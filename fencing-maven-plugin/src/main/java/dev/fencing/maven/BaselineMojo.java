@@ -1,7 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.baseline.run.BaselineRun;
-import dev.fencing.driver.ModuleConfig;
+import dev.fencing.process.Request;
 import java.util.List;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -11,7 +10,7 @@ import org.apache.maven.plugins.annotations.Parameter;
  * The modules of a build share one file, and each replaces its own entries.
  */
 @Mojo(name = "baseline", threadSafe = true, requiresProject = false)
-final class BaselineMojo extends AbstractFencingMojo {
+final class BaselineMojo extends AbstractAnalysisMojo {
 
     /** Whether to only remove the entries of fixed findings, without accepting new findings. */
     @Parameter(property = "fencing.prune", defaultValue = "false")
@@ -19,9 +18,7 @@ final class BaselineMojo extends AbstractFencingMojo {
 
     @Override
     void run(List<AbstractFencingMojo> goals) {
-        List<ModuleConfig> modules = build(goals);
-        String outcome =
-                prune ? BaselineRun.prune(modules, getLog()::info) : BaselineRun.write(modules, getLog()::info);
+        String outcome = analysis().run(new Request.WriteBaseline(build(goals), prune), getLog()::info);
         outcome.lines().forEach(getLog()::info);
     }
 }

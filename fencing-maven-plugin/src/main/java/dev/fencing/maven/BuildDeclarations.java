@@ -2,6 +2,7 @@ package dev.fencing.maven;
 
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.TableIndexes;
+import dev.fencing.process.Analysis;
 import dev.fencing.source.SourceDeclarations;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
@@ -23,6 +24,7 @@ final class BuildDeclarations {
             " If the modules use different databases, give them different values of fencing.tableGroup.";
 
     private final Reactor reactor;
+    private final Analysis analysis;
     private final MavenProject project;
     private final UsedModules used;
     private final Properties commandLine;
@@ -30,8 +32,14 @@ final class BuildDeclarations {
     private final List<MavenProject> visible;
 
     BuildDeclarations(
-            Reactor reactor, MavenProject project, String group, Properties commandLine, Consumer<String> warnings) {
+            Reactor reactor,
+            Analysis analysis,
+            MavenProject project,
+            String group,
+            Properties commandLine,
+            Consumer<String> warnings) {
         this.reactor = reactor;
+        this.analysis = analysis;
         this.project = project;
         this.used = UsedModules.of(project, reactor.modules());
         this.commandLine = commandLine;
@@ -66,7 +74,7 @@ final class BuildDeclarations {
     }
 
     private Declarations annotated(MavenProject module) {
-        SourceDeclarations found = reading(module, () -> reactor.annotated(module));
+        SourceDeclarations found = reading(module, () -> reactor.annotated(module, analysis));
         // In the module itself, an unparsable file is a finding.
         if (!module.equals(project) && !found.unparsable().isEmpty()) {
             throw new ConfigurationException(found.unparsable().get(0) + ". This file may declare tables that apply to "

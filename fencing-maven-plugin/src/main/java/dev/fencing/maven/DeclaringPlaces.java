@@ -8,8 +8,10 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
@@ -115,10 +117,24 @@ final class DeclaringPlaces {
         DependencyFilter libraries = (node, parents) -> node.getArtifact() == null
                 || !modules.contains(node.getArtifact().getGroupId() + ":"
                         + node.getArtifact().getArtifactId());
+        // A module is described for the check of the build, and again in its turn. A plugin may have added dependencies
+        // by then.
+        Map<String, DependencyResolutionResult> resolved =
+                SessionState.of(session, List.of("resolved", reactor), ConcurrentHashMap::new);
+        String key = module.getId()
+                + List.copyOf(module.getDependencies()).stream()
+                        .map(each -> each.getManagementKey() + ":" + each.getVersion() + ":" + each.getScope())
+                        .toList();
+        DependencyResolutionResult known = resolved.get(key);
+        if (known != null) {
+            return known;
+        }
         try {
-            return resolver.resolve(
+            DependencyResolutionResult result = resolver.resolve(
                     new DefaultDependencyResolutionRequest(module, UnbuiltModules.knownTo(session, reactor))
                             .setResolutionFilter(libraries));
+            resolved.put(key, result);
+            return result;
         } catch (DependencyResolutionException e) {
             return e.getResult();
         }

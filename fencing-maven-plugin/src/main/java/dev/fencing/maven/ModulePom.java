@@ -151,7 +151,7 @@ record ModulePom(MavenProject project) {
 
     /** The source folders that Maven learns of only when it builds the module, or that only a compiler knows. */
     List<Path> addedSourceRoots() {
-        return existing(configuredRoots());
+        return existing(Stream.concat(configuredRoots(), SourceElements.code(project.getBuild()).stream()));
     }
 
     /** The source folders in the build folder, as far as this run knows them. */

@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.process.Analysis;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,7 +65,9 @@ final class NotLoaded {
             if (pom.generatedRoots().stream().anyMatch(Files::notExists)) {
                 parts.add("the sources that " + module.getArtifactId() + " has yet to generate");
             }
-            reactor.annotated(module).unknownConstants().forEach(name -> parts.add("the constant " + name));
+            reactor.annotated(module, Analysis.inThisJvm())
+                    .unknownConstants()
+                    .forEach(name -> parts.add("the constant " + name));
         }
         return parts;
     }

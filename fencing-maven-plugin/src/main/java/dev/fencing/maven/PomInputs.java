@@ -70,7 +70,11 @@ public final class PomInputs {
                 folder(pom),
                 resources(pom),
                 Stream.concat(
-                                Stream.of(folder(pom).resolve(pom.getBuild().getSourceDirectory())),
+                                Stream.concat(
+                                                Stream.of(pom.getBuild().getSourceDirectory()),
+                                                SourceElements.code(pom.getBuild()).stream())
+                                        .map(folder(pom)::resolve)
+                                        .distinct(),
                                 originalSources(pom, folder(pom)).stream())
                         .toList(),
                 others.stream()
@@ -100,7 +104,9 @@ public final class PomInputs {
         Pattern tokens = Pattern.compile(onlyAt ? "@" + NAME + "@" : "(?:@|\\$\\{)" + NAME + "[@}]");
         List<ResourceDirectory> directories = new ArrayList<>();
         // A parallel build may be adding resources to the module.
-        for (Resource resource : List.copyOf(pom.getBuild().getResources())) {
+        List<Resource> all = new ArrayList<>(pom.getBuild().getResources());
+        all.addAll(SourceElements.resources(pom.getBuild()));
+        for (Resource resource : all) {
             directories.add(new ResourceDirectory(
                     folder(pom).resolve(resource.getDirectory()).normalize(),
                     Objects.requireNonNullElse(resource.getTargetPath(), "")

@@ -1,6 +1,9 @@
 package dev.fencing.maven;
 
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.process.Analysis;
+import dev.fencing.process.ModuleSources;
+import dev.fencing.process.Request;
 import dev.fencing.source.SourceDeclarations;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,10 +94,20 @@ final class Reactor {
     }
 
     /** What the annotations in a module's sources declare. */
-    SourceDeclarations annotated(MavenProject module) {
+    SourceDeclarations annotated(MavenProject module, Analysis analysis) {
         return annotated.computeIfAbsent(
                 name(module),
-                name -> ModuleSources.declarations(
-                        module, UsedModules.of(module, modules).modules()));
+                name -> analysis.run(new Request.ReadDeclarations(
+                        sources(module),
+                        UsedModules.of(module, modules).modules().stream()
+                                .map(Reactor::sources)
+                                .toList(),
+                        CompilerRelease.of(module))));
+    }
+
+    private static ModuleSources sources(MavenProject module) {
+        ModulePom pom = new ModulePom(module);
+        return new ModuleSources(
+                pom.sourceRoots(), pom.buildFolder(), pom.encoding().name());
     }
 }

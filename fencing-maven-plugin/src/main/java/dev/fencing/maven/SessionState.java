@@ -45,13 +45,33 @@ final class SessionState {
                     new Class<?>[] {ExecutionListener.class},
                     (proxy, method, arguments) -> {
                         if (method.getName().equals("sessionEnded")) {
-                            // An action can add another.
-                            while (!actions.isEmpty()) {
-                                actions.remove(0).run();
+                            try {
+                                runAll(actions);
+                            } finally {
+                                runAll(cleanUps(session));
                             }
                         }
                         return method.invoke(logger, arguments);
                     }));
+        }
+    }
+
+    /** Runs an action after all those of {@link #atEnd}, even if one of them fails. */
+    static void afterEnd(MavenSession session, Runnable action) {
+        synchronized (session.getRequest()) {
+            cleanUps(session).add(action);
+            atEnd(session, () -> {});
+        }
+    }
+
+    private static List<Runnable> cleanUps(MavenSession session) {
+        return of(session, "after end", ArrayList::new);
+    }
+
+    private static void runAll(List<Runnable> actions) {
+        // An action can add another.
+        while (!actions.isEmpty()) {
+            actions.remove(0).run();
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.SurveyRun;
+import dev.fencing.process.Request;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -10,13 +10,15 @@ import org.apache.maven.plugins.annotations.Mojo;
  * or option, and writes only {@code target/fencing/survey.html}.
  */
 @Mojo(name = "survey", threadSafe = true, requiresProject = false)
-final class SurveyMojo extends AbstractFencingMojo {
+final class SurveyMojo extends AbstractAnalysisMojo {
     @Override
     void run(List<AbstractFencingMojo> goals) {
-        SurveyRun.publish(
-                build(goals, false),
-                ProjectLayout.title(project()),
-                Path.of(session().getExecutionRootDirectory(), "target", "fencing", "survey.html"),
-                getLog()::info);
+        analysis()
+                .run(
+                        new Request.WriteSurvey(
+                                build(goals, false),
+                                ProjectLayout.title(project()),
+                                Path.of(session().getExecutionRootDirectory(), "target", "fencing", "survey.html")),
+                        getLog()::info);
     }
 }

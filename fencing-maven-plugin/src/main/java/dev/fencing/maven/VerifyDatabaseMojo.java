@@ -2,6 +2,8 @@ package dev.fencing.maven;
 
 import dev.fencing.database.run.DatabaseRun;
 import dev.fencing.driver.FailOn;
+import dev.fencing.driver.Outputs;
+import dev.fencing.process.ModuleVerdict;
 import dev.fencing.report.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,8 @@ final class VerifyDatabaseMojo extends AbstractDatabaseMojo {
         Optional<String> login = login();
         Optional<String> secret = secret();
         Report report = DatabaseRun.of(build(modules), drivers(modules), url(), login, secret);
-        publish(report, threshold, outputs("database.sarif", "database.html"));
+        Outputs outputs = outputs("database.sarif", "database.html");
+        outputs.write(report, ProjectLayout.title(project()), version());
+        publish(ModuleVerdict.of(report, threshold), outputs);
     }
 }

@@ -57,6 +57,14 @@ public final class SarifReport {
     private static final URI SCHEMA =
             URI.create("https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json");
 
+    /** Maven writes two reports for each module, and these take longer to prepare than a report does. */
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(SerializationFeature.INDENT_OUTPUT)
+            .addMixIn(Result.class, LevelIsWritten.class)
+            .build();
+
+    private static final Set<ReportingDescriptor> RULES = rules();
+
     private SarifReport() {}
 
     /**
@@ -97,7 +105,7 @@ public final class SarifReport {
                 .sorted(Comparator.comparing(FindingRow::baselined))
                 .forEachOrdered(row -> results.add(result(row, seen, options)));
         ToolComponent driver =
-                new ToolComponent().withName("Fencing").withVersion(version).withRules(rules());
+                new ToolComponent().withName("Fencing").withVersion(version).withRules(RULES);
         Run run = new Run()
                 .withTool(new Tool().withDriver(driver))
                 .withColumnKind(Run.ColumnKind.UTF_16_CODE_UNITS)
@@ -251,12 +259,7 @@ public final class SarifReport {
 
     private static String json(SarifSchema210 sarif) {
         try {
-            return JsonMapper.builder()
-                            .enable(SerializationFeature.INDENT_OUTPUT)
-                            .addMixIn(Result.class, LevelIsWritten.class)
-                            .build()
-                            .writeValueAsString(sarif)
-                    + "\n";
+            return JSON.writeValueAsString(sarif) + "\n";
         } catch (JsonProcessingException impossible) {
             throw new IllegalStateException("A report of plain values can be written as JSON", impossible);
         }

@@ -4,15 +4,12 @@ import com.sun.source.util.JavacTask;
 import dev.fencing.code.Outside;
 import dev.fencing.code.classpath.ClassPath;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.table.TableIndex;
+import dev.fencing.source.LibraryClasses.CompiledClass;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +19,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -38,12 +34,26 @@ public final class ProjectClassPath implements AutoCloseable {
     private final List<Path> entries;
     private final List<String> entities = new ArrayList<>();
     private Optional<Outside> lookup = Optional.empty();
-    private Optional<StandardJavaFileManager> files = Optional.empty();
+    private Optional<LibraryClasses> files = Optional.empty();
 
     public ProjectClassPath(List<Path> entries) {
         this.entries = entries.stream()
                 .filter(each -> Files.isDirectory(each)
                         || (Files.isRegularFile(each) && each.toString().endsWith(".jar")))
+                .toList();
+    }
+
+    /** Returns a warning for each library with a class that was needed, and whose format is too new for this JDK. */
+    public List<String> warnings() {
+        return files.stream()
+                .flatMap(classes -> classes.newer().entrySet().stream())
+                .filter(each -> !open().exists(each.getKey())
+                        && !open().exists(each.getKey().replace('$', '.')))
+                .map(
+                        each -> "Java " + Runtime.version().feature() + " cannot read the classes in " + each.getValue()
+                                + ", so writes through them may be missed. Run the check on the newer JDK that they were compiled for.")
+                .distinct()
+                .sorted()
                 .toList();
     }
 
@@ -60,16 +70,18 @@ public final class ProjectClassPath implements AutoCloseable {
         }
         StandardJavaFileManager manager =
                 compiler.getStandardFileManager(diagnostic -> {}, Locale.ROOT, StandardCharsets.UTF_8);
-        files = Optional.of(manager);
-        Set<String> names = new HashSet<>();
+
         try {
-            manager.setLocationFromPaths(
-                    StandardLocation.CLASS_PATH,
-                    entries.stream().filter(entry -> scan(entry, names)).toList());
+            manager.setLocationFromPaths(StandardLocation.CLASS_PATH, entries);
             manager.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        // The manager has added the jars that the manifests name.
+        LibraryClasses classes = new LibraryClasses(manager, manager.getLocationAsPaths(StandardLocation.CLASS_PATH));
+        files = Optional.of(classes);
+        Set<String> names = new HashSet<>();
+        classes.ofApplication().forEach(each -> scan(each, names));
         // javac needs a compilation unit before it looks up classes.
         JavaFileObject empty =
                 new SimpleJavaFileObject(URI.create("string:///Empty.java"), JavaFileObject.Kind.SOURCE) {
@@ -79,7 +91,7 @@ public final class ProjectClassPath implements AutoCloseable {
                     }
                 };
         JavacTask task = (JavacTask) compiler.getTask(
-                Writer.nullWriter(), manager, diagnostic -> {}, List.of("-proc:none"), null, List.of(empty));
+                Writer.nullWriter(), classes, diagnostic -> {}, List.of("-proc:none"), null, List.of(empty));
         return new ClassPath(
                 task.getElements(),
                 Optional.ofNullable(task.getElements().getModuleElement("")),
@@ -87,71 +99,20 @@ public final class ProjectClassPath implements AutoCloseable {
                 entities,
                 false,
                 names::contains,
-                name -> classFile(manager, name),
-                name -> classesBelow(manager, name));
+                name -> classes.named(name).map(CompiledClass::content),
+                name -> classes.in(name, !name.isEmpty()).stream()
+                        .map(CompiledClass::content)
+                        .toList());
     }
 
-    private static List<byte[]> classesBelow(StandardJavaFileManager manager, String name) {
-        try {
-            List<byte[]> classes = new ArrayList<>();
-            for (JavaFileObject file : manager.list(
-                    StandardLocation.CLASS_PATH, name, Set.of(JavaFileObject.Kind.CLASS), !name.isEmpty())) {
-                try (InputStream content = file.openInputStream()) {
-                    classes.add(content.readAllBytes());
-                }
-            }
-            return classes;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Collects the entities, and the names in the classes that use Fencing. */
+    private void scan(CompiledClass type, Set<String> names) {
+        String content = new String(type.content(), StandardCharsets.ISO_8859_1);
+        if (ManagedEntities.mayBeEntityOrRepository(content)) {
+            entities.add(type.binaryName().replace('$', '.'));
         }
-    }
-
-    private static Optional<byte[]> classFile(StandardJavaFileManager manager, String binaryName) {
-        try {
-            JavaFileObject file =
-                    manager.getJavaFileForInput(StandardLocation.CLASS_PATH, binaryName, JavaFileObject.Kind.CLASS);
-            return file == null ? Optional.empty() : Optional.of(Files.readAllBytes(manager.asPath(file)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /**
-     * Collects the entities and the names in the classes that use Fencing, and returns whether the entry is readable.
-     */
-    private boolean scan(Path entry, Set<String> names) {
-        try {
-            if (Files.isDirectory(entry)) {
-                scanClasses(entry, names);
-            } else {
-                try (FileSystem jar = FileSystems.newFileSystem(entry)) {
-                    if (Files.exists(jar.getPath(TableIndex.PATH))) {
-                        scanClasses(jar.getPath("/"), names);
-                    }
-                }
-            }
-            return true;
-        } catch (IOException unreadable) {
-            // Reading the table indexes reports this entry by name.
-            return false;
-        }
-    }
-
-    private void scanClasses(Path root, Set<String> names) throws IOException {
-        try (Stream<Path> paths = Files.walk(root)) {
-            for (Path path : paths.filter(each -> each.toString().endsWith(".class") && Files.isRegularFile(each))
-                    .toList()) {
-                String content = Files.readString(path, StandardCharsets.ISO_8859_1);
-                if (ManagedEntities.mayBeEntityOrRepository(content)) {
-                    entities.add(root.relativize(path)
-                            .toString()
-                            .replaceFirst("\\.class$", "")
-                            .replaceAll("[/\\\\$]", "."));
-                }
-                if (content.contains("dev/fencing/")) {
-                    IDENTIFIER.matcher(content).results().forEach(name -> names.add(name.group()));
-                }
-            }
+        if (content.contains("dev/fencing/")) {
+            IDENTIFIER.matcher(content).results().forEach(name -> names.add(name.group()));
         }
     }
 

@@ -114,6 +114,7 @@ public final class ModuleReports {
                 .ifPresent(notes::add);
         if (!module.inputs().analysed().isEmpty()) {
             uncompiledNeighbours().ifPresent(notes::add);
+            notes.addAll(program.libraryWarnings());
         }
         config.declaring().warning().ifPresent(notes::add);
         notes.addAll(module.inputs().names().warnings());

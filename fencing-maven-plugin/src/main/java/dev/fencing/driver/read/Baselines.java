@@ -10,6 +10,7 @@ import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.driver.Locations;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -30,6 +31,16 @@ public final class Baselines {
         return config.baseline()
                 .map(name -> Locations.resolved(config.frontEnd().name(Option.BASELINE), name, config.folder()))
                 .orElseGet(() -> nearest(config));
+    }
+
+    /** Returns the configured file, if it exists. */
+    static List<Path> configured(CheckConfig config) {
+        try {
+            return config.baseline().isPresent() ? List.of(source(config)) : List.of();
+        } catch (ConfigurationException missing) {
+            // Either it is about to be written, or the check reports that.
+            return List.of();
+        }
     }
 
     /** Reads a baseline, which is empty if the file does not exist. */

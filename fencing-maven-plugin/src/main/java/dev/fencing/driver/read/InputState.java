@@ -23,6 +23,11 @@ public record InputState(List<Object> options, Map<String, Integer> texts, List<
 
     public static final InputState UNKNOWN = new InputState(List.of(), Map.of(), List.of(), Set.of());
 
+    /** Reads a module's files again. The statements of its mappers take long, and follow from their texts. */
+    public static InputState now(CheckConfig config) {
+        return of(config, LoadedModule.read(config, false));
+    }
+
     public static InputState of(CheckConfig config, Inputs inputs) {
         Map<String, Integer> texts = new HashMap<>();
         inputs.unread().stream().map(UnreadPart::path).forEach(path -> texts.put(path, 0));

@@ -9,6 +9,8 @@ import dev.fencing.driver.Locations;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Location;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Overrides;
 import dev.fencing.source.KotlinCompilation;
@@ -17,6 +19,7 @@ import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -49,12 +52,16 @@ public final class LoadedModule {
     }
 
     public static Inputs read(CheckConfig config) {
-        return InputReader.read(
-                Locations.of(config),
-                config.project(),
-                config.root(),
-                Encoding.named(config.encoding()),
-                DialectOption.of(config.dialect()));
+        return read(config, true);
+    }
+
+    static Inputs read(CheckConfig config, boolean expandsMappers) {
+        List<Location> locations = Locations.of(config);
+        return new InputReader(
+                        new InputLedger(config.root(), Encoding.named(config.encoding()), config.project()),
+                        DialectOption.of(config.dialect()),
+                        Baselines.configured(config))
+                .read(locations, expandsMappers);
     }
 
     public ModuleConfig module() {

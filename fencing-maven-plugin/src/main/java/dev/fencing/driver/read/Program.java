@@ -131,6 +131,11 @@ public final class Program implements AutoCloseable {
         return sources;
     }
 
+    /** Names the libraries that the analysis has failed to read. */
+    public List<String> libraryWarnings() {
+        return classPath == null ? List.of() : classPath.warnings();
+    }
+
     /** Returns the path of a source of any module, as the reports of this program show it. */
     public String path(LoadedModule module, TextFile file) {
         return module.config().root().equals(config().root())

@@ -8,9 +8,11 @@ public final class Glob {
 
     private static final Pattern PART = Pattern.compile("\\*\\*/|\\*\\*|[*?]|[^*?]+");
 
+    private final String text;
     private final Pattern pattern;
 
     public Glob(String glob) {
+        this.text = glob;
         String normalized =
                 glob.strip().replace('\\', '/').replaceFirst("^\\.?/", "").replaceFirst("/$", "/**");
         this.pattern = Pattern.compile(PART.matcher(normalized)
@@ -28,5 +30,11 @@ public final class Glob {
     /** Whether this pattern matches a relative path with forward slashes, such as {@code db/V1__init.sql}. */
     public boolean matches(String path) {
         return pattern.matcher(path).matches();
+    }
+
+    /** Returns the pattern as it was written. */
+    @Override
+    public String toString() {
+        return text;
     }
 }

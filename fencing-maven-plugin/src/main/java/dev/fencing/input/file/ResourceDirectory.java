@@ -1,5 +1,6 @@
 package dev.fencing.input.file;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,14 @@ public record ResourceDirectory(
         String name = ReportPath.of(path, file);
         return (includes.isEmpty() || includes.stream().anyMatch(glob -> glob.matches(name)))
                 && excludes.stream().noneMatch(glob -> glob.matches(name));
+    }
+
+    /** Whether the build copies one of its files to this place on the class path. */
+    public boolean provides(String resource) {
+        return relative(resource)
+                .map(name -> ReportPath.resolve(path, name).normalize())
+                .filter(file -> Files.exists(file) && contains(file))
+                .isPresent();
     }
 
     /**

@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.process;
 
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.source.JavaFile;
@@ -12,19 +12,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.maven.project.MavenProject;
 
 /** Reads a module's Java sources for declarations alone, without relying on anything that a build produces. */
-final class ModuleSources {
+public record ModuleSources(List<Path> roots, Path buildFolder, String encoding) {
 
     private static final String JAVA = ".java";
 
@@ -45,36 +44,33 @@ final class ModuleSources {
         }
     }
 
-    private ModuleSources() {}
-
     /** @param dependencies the modules whose constants the declarations can use */
-    static SourceDeclarations declarations(MavenProject module, Collection<MavenProject> dependencies) {
-        List<Source> own = sources(module);
+    SourceDeclarations declarations(List<ModuleSources> dependencies, OptionalInt release) {
+        List<Source> own = sources();
         Map<String, List<Source>> byName = new HashMap<>();
         Function<String, List<JavaFile>> named = name -> {
             // Filled on first use: most modules declare nothing.
             if (byName.isEmpty()) {
-                byName.putAll(Stream.concat(own.stream(), dependencies.stream().flatMap(each -> sources(each).stream()))
-                        .collect(Collectors.groupingBy(Source::className)));
+                byName.putAll(
+                        Stream.concat(own.stream(), dependencies.stream().flatMap(each -> each.sources().stream()))
+                                .collect(Collectors.groupingBy(Source::className)));
             }
             return byName.getOrDefault(name, List.of()).stream()
                     .map(Source::read)
                     .toList();
         };
-        return SourceDeclarations.in(own.stream().map(Source::read), named, CompilerRelease.of(module));
+        return SourceDeclarations.in(own.stream().map(Source::read), named, release);
     }
 
-    private static List<Source> sources(MavenProject module) {
-        ModulePom pom = new ModulePom(module);
-        Charset encoding = pom.encoding();
+    private List<Source> sources() {
         Set<Path> found = new TreeSet<>();
-        for (Path root : pom.sourceRoots()) {
+        for (Path root : roots) {
             try {
                 Files.walkFileTree(
                         root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
                             @Override
                             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                                return folder.equals(pom.buildFolder())
+                                return folder.equals(buildFolder)
                                         ? FileVisitResult.SKIP_SUBTREE
                                         : FileVisitResult.CONTINUE;
                             }
@@ -99,7 +95,9 @@ final class ModuleSources {
                 throw unreadable(root, e);
             }
         }
-        return found.stream().map(path -> new Source(path, encoding)).toList();
+        return found.stream()
+                .map(path -> new Source(path, Charset.forName(encoding)))
+                .toList();
     }
 
     private static ConfigurationException unreadable(Path path, IOException cause) {

@@ -42,17 +42,11 @@ import java.util.stream.Collectors;
  * Runs a task of the Gradle plugin, which bundles this jar. The request is a properties file on standard input, and is
  * no supported format. The exit codes are the command line's, and standard error gets only the reason for a failure.
  */
-record GradleMain(GradleBuild build, Terminal terminal) {
-
-    public static void main(String[] arguments) throws IOException {
-        Properties request = new Properties();
-        request.load(System.in);
-        System.exit(run(request, Terminal.ofSystem()));
-    }
+record GradleCommand(GradleBuild build, Terminal terminal) {
 
     static int run(Properties request, Terminal terminal) {
         try {
-            return new GradleMain(new GradleBuild(request), terminal).run();
+            return new GradleCommand(new GradleBuild(request), terminal).run();
         } catch (ConfigurationException wrong) {
             terminal.err().println(wrong.inGradle());
         } catch (DeclarationException wrong) {

@@ -1,0 +1,47 @@
+package dev.fencing.process;
+
+import dev.fencing.driver.BuildRun;
+import dev.fencing.driver.ConfigurationException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/** Runs requests in an {@link AnalysisProcess} if there is one, and otherwise in this JVM. */
+public final class Analysis {
+
+    private final Optional<BiFunction<byte[], Consumer<String>, Optional<byte[]>>> process;
+    private final Map<String, BuildRun> runs = new ConcurrentHashMap<>();
+
+    public Analysis(Optional<BiFunction<byte[], Consumer<String>, Optional<byte[]>>> process) {
+        this.process = process;
+    }
+
+    public static Analysis inThisJvm() {
+        return new Analysis(Optional.empty());
+    }
+
+    /** Runs a request that prints nothing. */
+    public <R> R run(Request<R> request) {
+        return run(request, line -> {});
+    }
+
+    /**
+     * Returns the result of a request, or throws its exception.
+     *
+     * @throws ConfigurationException also if the process is lost
+     */
+    @SuppressWarnings("unchecked") // The process has run this very request.
+    public <R> R run(Request<R> request, Consumer<String> log) {
+        Optional<Object> reply = process.flatMap(other -> other.apply(Values.encode(request), log))
+                .map(Values::decode);
+        if (reply.isEmpty()) {
+            return request.run(new Request.Context(runs, log));
+        }
+        if (reply.get() instanceof Thrown thrown) {
+            throw thrown.exception();
+        }
+        return (R) reply.get();
+    }
+}

@@ -1,0 +1,149 @@
+package dev.fencing.process;
+
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/**
+ * A process that answers encoded requests, one at a time. It is used through an interface of the JDK, because the
+ * modules of a build can load the plugin separately. The reply is empty if the process could not start. Once a started
+ * process is lost, every request fails.
+ */
+public final class AnalysisProcess implements BiFunction<byte[], Consumer<String>, Optional<byte[]>> {
+
+    static final long HEARTBEAT_MILLIS = 1_000;
+    private static final int EXIT_SECONDS = 10;
+    private static final int MAX_OUTPUT = 2_000;
+
+    private final Process process;
+    private final Duration maxSilence;
+    private final Consumer<String> cannotStart;
+    private final BlockingQueue<Frame> frames = new LinkedBlockingQueue<>();
+
+    /** The beginning of what the JVM itself has printed. */
+    private final AtomicReference<String> output = new AtomicReference<>("");
+
+    private boolean hasStarted;
+    private boolean isAbandoned;
+    private volatile Optional<String> failure = Optional.empty();
+
+    /**
+     * Starts the process, without waiting for it.
+     *
+     * @param maxSilence how long it may go without a heartbeat
+     * @param cannotStart is told why, if the process ends before its first sign of life
+     */
+    public AnalysisProcess(ProcessBuilder command, Duration maxSilence, Consumer<String> cannotStart)
+            throws IOException {
+        this.process = command.redirectErrorStream(true).start();
+        this.maxSilence = maxSilence;
+        this.cannotStart = cannotStart;
+        inBackground("fencing-replies", this::readFrames);
+    }
+
+    @Override
+    public synchronized Optional<byte[]> apply(byte[] request, Consumer<String> log) {
+        if (failure.isEmpty() && !isAbandoned) {
+            // A write blocks for ever if the process hangs.
+            inBackground("fencing-request", () -> write(request));
+            try {
+                return Optional.of(awaitReply(log));
+            } catch (IOException lost) {
+                process.destroyForcibly();
+                if (hasStarted) {
+                    failure = Optional.of("The check is incomplete, because Fencing's process " + lost.getMessage()
+                            + ". If the system has run out of memory, lower -Xmx in MAVEN_OPTS, or check within Maven with -Dfencing.fork=false."
+                            + output.get());
+                } else {
+                    isAbandoned = true;
+                    cannotStart.accept("It " + lost.getMessage() + "." + output.get());
+                }
+            } catch (InterruptedException interrupted) {
+                process.destroyForcibly();
+                failure = Optional.of("The check is incomplete, because it was interrupted.");
+                Thread.currentThread().interrupt();
+            }
+        }
+        return failure.map(reason -> Values.encode(new Thrown(Thrown.Kind.CONFIGURATION, reason)));
+    }
+
+    /** Ends the process, and returns why a request has gone unanswered, if one has. */
+    public Optional<String> end() {
+        process.destroy();
+        try {
+            process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } finally {
+            process.destroyForcibly();
+        }
+        return failure;
+    }
+
+    static void inBackground(String name, Runnable work) {
+        Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private byte[] awaitReply(Consumer<String> log) throws IOException, InterruptedException {
+        // Missed heartbeats are counted, because a clock would go on while the whole build is suspended.
+        int missed = 0;
+        while (missed * HEARTBEAT_MILLIS < maxSilence.toMillis()) {
+            Frame frame = frames.poll(HEARTBEAT_MILLIS, TimeUnit.MILLISECONDS);
+            if (frame == null) {
+                missed++;
+                continue;
+            }
+            if (frame.kind() == Frame.Kind.END) {
+                if (!process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
+                    throw new IOException("has closed its output");
+                }
+                // These are the codes of signals. A kill fails the build, however early it comes.
+                hasStarted |= process.exitValue() > 128;
+                throw new IOException("has crashed or was killed (exit code " + process.exitValue() + ")");
+            }
+            hasStarted = true;
+            missed = 0;
+            if (frame.kind() == Frame.Kind.REPLY) {
+                return frame.content();
+            } else if (frame.kind() == Frame.Kind.LOG) {
+                log.accept(new String(frame.content(), StandardCharsets.UTF_8));
+            }
+        }
+        throw new IOException("has not responded for " + maxSilence.toSeconds() + " seconds");
+    }
+
+    private void write(byte[] request) {
+        try {
+            DataOutputStream in = new DataOutputStream(process.getOutputStream());
+            in.writeInt(request.length);
+            in.write(request);
+            in.flush();
+        } catch (IOException ignored) {
+            // The process has ended, which the reader of its output reports.
+        }
+    }
+
+    private void readFrames() {
+        try {
+            Frame.read(process.getInputStream(), frames::add, this::remember);
+        } catch (IOException closed) {
+            remember(closed.toString());
+        } finally {
+            frames.add(new Frame(Frame.Kind.END));
+        }
+    }
+
+    private void remember(String line) {
+        output.updateAndGet(known -> known.length() < MAX_OUTPUT ? known + "\n" + line : known);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.fencing.process;
+
+import java.io.DataInputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** The inside of an {@link AnalysisProcess}. It answers the requests on standard input, one at a time. */
+public final class RequestServer {
+
+    private final OutputStream out = new FileOutputStream(FileDescriptor.out);
+    private final BlockingQueue<byte[]> requests = new LinkedBlockingQueue<>();
+    private final Request.Context context = new Request.Context(
+            new HashMap<>(), line -> send(new Frame(Frame.Kind.LOG, line.getBytes(StandardCharsets.UTF_8)).lines()));
+
+    private RequestServer() {}
+
+    /** Never returns. The JVM ends with its standard input, which the system closes even if Maven is killed. */
+    public static void serve() throws InterruptedException {
+        RequestServer server = new RequestServer();
+        AnalysisProcess.inBackground("fencing-requests", server::readRequests);
+        AnalysisProcess.inBackground("fencing-heartbeat", server::sendHeartbeats);
+        while (true) {
+            server.send(new Frame(Frame.Kind.REPLY, server.answer(server.requests.take())).lines());
+        }
+    }
+
+    private byte[] answer(byte[] request) {
+        try {
+            return Values.encode(((Request<?>) Values.decode(request)).run(context));
+        } catch (RuntimeException | Error thrown) {
+            return Values.encode(Thrown.of(thrown));
+        }
+    }
+
+    private void readRequests() {
+        DataInputStream in = new DataInputStream(System.in);
+        try {
+            while (true) {
+                byte[] request = new byte[in.readInt()];
+                in.readFully(request);
+                requests.add(request);
+            }
+        } catch (IOException closed) {
+            System.exit(0);
+        } finally {
+            // Without this thread, the process could outlive Maven.
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    private void sendHeartbeats() {
+        List<byte[]> heartbeat = new Frame(Frame.Kind.HEARTBEAT).lines();
+        try {
+            while (true) {
+                send(heartbeat);
+                Thread.sleep(AnalysisProcess.HEARTBEAT_MILLIS);
+            }
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** It allocates nothing, so that the heartbeat survives a full heap. */
+    private synchronized void send(List<byte[]> lines) {
+        try {
+            for (int i = 0; i < lines.size(); i++) {
+                out.write(lines.get(i));
+            }
+        } catch (IOException mavenHasEnded) {
+            Runtime.getRuntime().halt(1);
+        }
+    }
+}
