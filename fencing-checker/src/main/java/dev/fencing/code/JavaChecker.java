@@ -1,12 +1,14 @@
 package dev.fencing.code;
 
 import dev.fencing.budget.Diagnostics;
+import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.checks.CrossFileChecker;
 import dev.fencing.code.checks.EvaluatedFiles;
 import dev.fencing.code.checks.FileChecker;
 import dev.fencing.code.checks.FindingDetails;
 import dev.fencing.code.checks.ProgramContext;
 import dev.fencing.code.checks.ProgramWrites;
+import dev.fencing.code.checks.assumed.AssumptionCheck;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
 import dev.fencing.code.checks.claims.EpochAdvice;
 import dev.fencing.code.checks.claims.LockedQueryCheck;
@@ -51,10 +53,12 @@ import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks Java source files in the context of their module.
@@ -76,6 +80,9 @@ public final class JavaChecker {
 
     /** Whether the statements of the claim tables are still to be collected, because no caller does that. */
     private boolean mustCollect;
+
+    private final IdentityHashMap<SourceFile, CheckResult> results = new IdentityHashMap<>();
+    private @Nullable AssumptionCheck assumptions;
 
     /**
      * Creates a checker without schema information.
@@ -203,7 +210,7 @@ public final class JavaChecker {
             if (Diagnostics.evaluatesAll()) {
                 return checkEveryMember(file);
             }
-            return files.take(file).map(local -> finish(file, local)).orElseGet(CheckResult::empty);
+            return Assumptions.of(program.module()).declared().isEmpty() ? checkSelected(file) : withAssumptions(file);
         }
         // UnmediatedEffect is the only rule that needs no table, and it applies only to handlers.
         if (!file.text().contains("FencedHandler")) {
@@ -254,6 +261,27 @@ public final class JavaChecker {
             mustCollect = false;
             files.collectProtocols();
         }
+    }
+
+    private CheckResult checkSelected(SourceFile file) {
+        return results.computeIfAbsent(
+                file, key -> files.take(file).map(local -> finish(file, local)).orElseGet(CheckResult::empty));
+    }
+
+    /** The proof that uses an assumption may begin in any file, so all are checked before the first is reported. */
+    private CheckResult withAssumptions(SourceFile file) {
+        if (assumptions == null) {
+            for (SourceFile each : program.module().files()) {
+                try {
+                    checkSelected(each);
+                } catch (RuntimeException | StackOverflowError e) {
+                    // It is thrown again when this file is checked.
+                }
+            }
+            assumptions = new AssumptionCheck(program.orm().graph(), program.today());
+        }
+        CheckResult result = assumptions.addTo(checkSelected(file), file);
+        return suppressions ? Suppressions.in(file).apply(result) : result;
     }
 
     private CheckResult finish(SourceFile file, FileChecker.LocalResult local) {

@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.goals.TransactionProofs;
 import dev.fencing.code.summary.MethodSummaries;
@@ -24,7 +25,8 @@ record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
         Map<List<Object>, MethodAnalyses> last = sql.module()
                 .shared(LastCheck.class, "", () -> new LastCheck(new HashMap<>()))
                 .analyses();
-        List<Object> check = List.of(protocols, tables);
+        List<Object> check =
+                List.of(protocols, tables, Assumptions.of(sql.module()).isTrial());
         last.keySet().retainAll(Set.of(check));
         MethodAnalyses analyses = last.computeIfAbsent(check, key -> create(sql, tables, entities));
         analyses.proofs().locks().applyTo(sql.module());

@@ -22,6 +22,7 @@ import dev.fencing.code.GeneratedRepositories;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
+import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.classpath.ClassPath;
 import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.declarations.MappedTables;
@@ -46,6 +47,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.lang.model.element.ModuleElement;
 import javax.tools.JavaFileManager;
@@ -71,6 +73,7 @@ final class Compilation {
     private final IdentityHashMap<CompilationUnitTree, List<Finding>> findings = new IdentityHashMap<>();
     private final IdentityHashMap<CompilationUnitTree, SourceFile> attributed = new IdentityHashMap<>();
     private Optional<JavaChecker> checker = Optional.empty();
+    private Optional<CompilerTrial> trial = Optional.empty();
     private CompilerBaseline baseline = CompilerBaseline.none();
     private @Nullable List<Path> outputs;
 
@@ -100,6 +103,13 @@ final class Compilation {
 
     CompilerBaseline baseline() {
         return baseline;
+    }
+
+    /** Adds the assumptions that would settle a finding which no baseline accepts. */
+    Trial.Explained explained(Finding finding, CompilationUnitTree unit) {
+        return trial.filter(any -> Trial.mayExplain(finding))
+                .flatMap(each -> unlessItFails(unit, () -> each.explain(finding)))
+                .orElse(new Trial.Explained(finding, List.of()));
     }
 
     /** Returns all findings in a file, including suppressed ones. */
@@ -177,17 +187,22 @@ final class Compilation {
                 name -> true,
                 paths::classFile,
                 paths::classesBelow);
-        Module module = ConfiguredModule.of(
-                sorted,
-                outside,
-                List.of(),
-                CompilerOptions.sqlParser(state.errorProneOptions().getFlags()));
+        Naming naming = CompilerNaming.of(outside, paths);
+        boolean isOpenInViewOff = CompilerOpenInView.isOff(paths);
+        Supplier<Module> modules = () -> {
+            Module made = ConfiguredModule.of(
+                    sorted,
+                    outside,
+                    List.of(),
+                    CompilerOptions.sqlParser(state.errorProneOptions().getFlags()));
+            MappedTables.configure(ConfiguredModule.index(made), naming.prefixes(), table -> false);
+            if (isOpenInViewOff) {
+                ConfiguredModule.disableOpenInView(ConfiguredModule.index(made), file -> true);
+            }
+            return made;
+        };
+        Module module = modules.get();
         ProgramIndex program = ConfiguredModule.index(module);
-        Naming naming = CompilerNaming.of(program.outside(), paths);
-        MappedTables.configure(program, naming.prefixes(), table -> false);
-        if (CompilerOpenInView.isOff(paths)) {
-            ConfiguredModule.disableOpenInView(program, file -> true);
-        }
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
                 .and(CompilerOptions.declared(state.errorProneOptions().getFlags()));
@@ -209,6 +224,8 @@ final class Compilation {
                                     null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
         }
         JavaChecker made = new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
+        trial = Optional.of(new CompilerTrial(made, modules, all))
+                .filter(any -> !all.claims().isEmpty());
         if (baseline.isOfLargerBuild()
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
             others = Optional.of(ConfiguredModule.otherModules(made));

@@ -10,10 +10,12 @@ import com.google.errorprone.matchers.Description;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.tools.javac.main.Arguments;
 import com.sun.tools.javac.util.JCDiagnostic.SimpleDiagnosticPosition;
+import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
+import dev.fencing.rule.allowance.Offer;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -58,7 +60,8 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                         own,
                         state.getElements(),
                         Compilation.of(state).left())
-                .forEach(finding -> state.reportMatch(description(finding, source)));
+                .forEach(finding ->
+                        state.reportMatch(description(Compilation.of(state).explained(finding, unit), source)));
         return Description.NO_MATCH;
     }
 
@@ -79,7 +82,8 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         }
     }
 
-    private Description description(Finding finding, CharSequence source) {
+    private Description description(Trial.Explained explained, CharSequence source) {
+        Finding finding = explained.finding();
         Fix fix = edited(finding);
         boolean shown = !fix.isEmpty() && isInOneLine(finding.edits(), source);
         String advice = finding.remedy()
@@ -87,7 +91,9 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                 .map(remedy -> "\n  fix: " + remedy.replace("\n", "\n       "))
                 .orElse("");
         return buildDescription(new SimpleDiagnosticPosition(finding.start()))
-                .setMessage(finding.message() + advice)
+                .setMessage(Offer.message(finding, explained.offers())
+                        + advice
+                        + Offer.describe(explained.offers()).replace("\n", "\n    "))
                 .addFix(fix)
                 .build();
     }

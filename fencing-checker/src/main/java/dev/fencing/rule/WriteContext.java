@@ -52,6 +52,11 @@ public record WriteContext(
             return false;
         }
 
+        /** Whether the user assumes that their statement checks a claim, if it can. For internal use. */
+        default boolean areOfAssumedCheck() {
+            return false;
+        }
+
         /** Whether they select rows without a lock, which are then deleted by their keys. For internal use. */
         default boolean selectFirst() {
             return false;

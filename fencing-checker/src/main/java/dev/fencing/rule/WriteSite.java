@@ -27,6 +27,7 @@ public record WriteSite(
         Cover cover,
         Effect effect) {
 
+    private static final String ASSUMED = "Assumed: ";
     private static final String NON_JOB = "Not a job: ";
 
     /** Creates a write whose paths have not been followed. */
@@ -83,6 +84,20 @@ public record WriteSite(
     /** Whether a non-job writer allows this write. For internal use. */
     public boolean isOfNonJobWriter() {
         return cover == Cover.NON_JOB_WRITER;
+    }
+
+    /** Returns a copy whose proof depends on an assumption with this reason. For internal use. */
+    public WriteSite assumed(String reason) {
+        return new WriteSite(
+                table, kind, path, start, status, ASSUMED + reason, indirection, passesGuards, cover, effect);
+    }
+
+    /**
+     * Whether it has the status {@link Status#FENCED} only because of a {@code @FencingAssumption}, whose reason is in
+     * the note.
+     */
+    public boolean isAssumed() {
+        return status == Status.FENCED && note.startsWith(ASSUMED);
     }
 
     /** Returns a copy with this value of {@link #cover}. For internal use. */

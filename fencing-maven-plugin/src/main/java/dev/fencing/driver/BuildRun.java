@@ -3,6 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.driver.complete.ModuleReports;
+import dev.fencing.driver.find.Explanations;
 import dev.fencing.driver.find.ProgramCheck;
 import dev.fencing.driver.read.Baselines;
 import dev.fencing.driver.read.Build;
@@ -61,21 +62,25 @@ public final class BuildRun {
     public static BuildRun of(List<ModuleConfig> modules, Consumer<String> progress) {
         BuildRun run = new BuildRun();
         Map<Path, Baseline> baselines = run.baselines(modules);
-        run.check(modules, progress);
-        Selection.handOver(run.judged).stream()
-                .collect(Collectors.groupingBy(each -> each.config().root()))
-                .forEach((root, own) -> run.suppress(own, baselines.getOrDefault(root, Baseline.empty())));
+        run.check(
+                modules,
+                progress,
+                explanations -> Selection.handOver(run.judged).stream()
+                        .collect(Collectors.groupingBy(each -> each.config().root()))
+                        .forEach((root, own) ->
+                                run.suppress(own, baselines.getOrDefault(root, Baseline.empty()), explanations)));
         return run;
     }
 
-    private void suppress(List<CheckedModule> modules, Baseline baseline) {
+    private void suppress(List<CheckedModule> modules, Baseline baseline, Explanations explanations) {
         BuildView view = new BuildView(modules, baseline);
         Report together = CheckedModule.together(modules).suppressing(baseline, view);
         List<CheckedModule> selected =
                 modules.stream().filter(CheckedModule::isSelected).toList();
         List<BaselineEntry> stale =
                 together.stale().stream().filter(view.ownedBy(selected)).toList();
-        selected.forEach(module -> reports.put(module.module().name(), module.suppressedAs(together)));
+        selected.forEach(
+                module -> reports.put(module.module().name(), module.suppressedAs(together, explanations::explained)));
         // What pruning would change is said once for the whole build, in a module that it concerns.
         selected.stream()
                 .filter(module -> stale.isEmpty() || stale.stream().anyMatch(view.ownedBy(List.of(module))))
@@ -92,7 +97,7 @@ public final class BuildRun {
      */
     public static List<CheckedModule> withoutBaseline(List<ModuleConfig> modules, Consumer<String> progress) {
         BuildRun run = new BuildRun();
-        run.check(modules, progress);
+        run.check(modules, progress, unused -> {});
         for (ConfigurationException wrong : run.failures.values()) {
             throw wrong;
         }
@@ -199,9 +204,10 @@ public final class BuildRun {
         return byRoot;
     }
 
-    private void check(List<ModuleConfig> modules, Consumer<String> output) {
+    /** {@code verdict} runs while the programs that it may need are still open. */
+    private void check(List<ModuleConfig> modules, Consumer<String> output, Consumer<Explanations> verdict) {
         try (Progress progress = new Progress(output, Progress.INTERVAL)) {
-            readAndCheck(modules, progress);
+            readAndCheck(modules, progress, verdict);
         } catch (OutOfMemoryError exhausted) {
             // The inputs can be garbage collected by now, so there is memory for the message.
             throw HeapLimit.exceeded(modules.stream()
@@ -211,7 +217,8 @@ public final class BuildRun {
         }
     }
 
-    private void readAndCheck(List<ModuleConfig> modules, Progress progress) {
+    private void readAndCheck(List<ModuleConfig> modules, Progress progress, Consumer<Explanations> verdict) {
+        Explanations explanations = new Explanations();
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         try (Build build = new Build(modules)) {
             failures.putAll(build.failures());
@@ -243,9 +250,12 @@ public final class BuildRun {
                             () -> reporter.of(module, own).withSteps(check.steps(module)),
                             build.declarations(program),
                             modules));
-                    program.close();
+                    if (!explanations.add(check, found, shared)) {
+                        program.close();
+                    }
                 }
             }
+            verdict.accept(explanations);
         }
     }
 

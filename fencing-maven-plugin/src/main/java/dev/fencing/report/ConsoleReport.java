@@ -5,7 +5,10 @@ import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.allowance.Offer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats a report like compiler output: position, severity, rule, message, source line and fix. */
 public final class ConsoleReport {
@@ -54,6 +58,7 @@ public final class ConsoleReport {
         if (messages.size() < report.findings().size()) {
             messages.add(new Message(Level.INFO, FOLDED));
         }
+        assumptions(report.findings()).forEach(messages::add);
         if (!report.stale().isEmpty()) {
             messages.add(new Message(
                     Level.WARNING,
@@ -97,6 +102,12 @@ public final class ConsoleReport {
         report.coverage().notes().forEach(note -> messages.add(new Message(Level.WARNING, Printable.clean(note))));
         report.coverage().guards().lines().forEach(line -> messages.add(new Message(Level.INFO, oneLine(line))));
         report.coverage().overrides().sentences().forEach(sentence -> messages.add(new Message(Level.INFO, sentence)));
+        report.sites().stream()
+                .map(ReportedSite::site)
+                .filter(WriteSite::isAssumed)
+                .map(WriteSite::note)
+                .distinct()
+                .forEach(each -> messages.add(new Message(Level.INFO, oneLine(each))));
         report.findings().stream()
                 .findFirst()
                 .ifPresent(first -> messages.add(new Message(
@@ -129,6 +140,31 @@ public final class ConsoleReport {
             }
         }
         return messages;
+    }
+
+    /** Shows each annotation once, with what to verify and the errors that it helps to settle. */
+    private static Stream<Message> assumptions(List<ReportedFinding> findings) {
+        return findings.stream()
+                .flatMap(each -> each.offers().stream())
+                .distinct()
+                .collect(Collectors.groupingBy(
+                        each -> List.of(each.path(), each.advice()), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> {
+                    List<String> errors = findings.stream()
+                            .filter(each -> !Collections.disjoint(each.offers(), same))
+                            .map(each -> each.place().toString())
+                            .distinct()
+                            .toList();
+                    Stream<String> lines = Stream.of(
+                                    Stream.of("An assumption can settle " + Counted.list(errors, MAX_LISTED) + "."),
+                                    same.stream().map(Offer::question),
+                                    Stream.of(same.get(0).advice()))
+                            .flatMap(each -> each);
+                    return new Message(
+                            Level.ERROR, lines.map(ConsoleReport::oneLine).collect(Collectors.joining("\n    ")));
+                });
     }
 
     private static long files(List<ReportedFinding> findings) {
@@ -181,7 +217,7 @@ public final class ConsoleReport {
         Place place = reported.place();
         StringBuilder text = new StringBuilder(
                 oneLine(place + ": " + reported.severity().name().toLowerCase(Locale.ROOT) + ": ["
-                        + reported.rule().id() + "] " + reported.finding().message()));
+                        + reported.rule().id() + "] " + Offer.message(reported.finding(), reported.offers())));
         if (!place.source().isBlank()) {
             text.append('\n')
                     .append(Printable.withCaret(place.source(), place.sourceColumn())

@@ -3,6 +3,7 @@ package dev.fencing.report;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
+import dev.fencing.rule.allowance.Offer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,7 +31,8 @@ record FindingRow(
         String fingerprint,
         String legacyFingerprint,
         List<CallChain> chains,
-        List<CallChain.Call> related) {
+        List<CallChain.Call> related,
+        List<Offer> offers) {
 
     static final Comparator<FindingRow> BY_POSITION = Comparator.comparing(FindingRow::path)
             .thenComparingInt(FindingRow::line)
@@ -65,8 +67,9 @@ record FindingRow(
                 reported.severity(),
                 baselined,
                 Printable.clean(finding.table().orElse("")),
-                Printable.shortened(finding.message(), MAX_TEXT),
-                Printable.shortened(finding.remedy().orElse(""), MAX_TEXT),
+                Printable.shortened(Offer.message(finding, reported.offers()), MAX_TEXT),
+                Printable.shortened(finding.remedy().orElse(""), MAX_TEXT)
+                        + Printable.clean(Offer.describe(reported.offers())),
                 Excerpt.of(path, reported.lines(), finding.start()),
                 reported.fingerprint().current(),
                 reported.fingerprint().legacy(),
@@ -74,7 +77,11 @@ record FindingRow(
                         .map(each -> List.of(CallChain.of(each, paths)))
                         .or(() -> finding.paths().map(each -> CallChain.of(each, paths, lines)))
                         .orElse(List.of()),
-                related(reported, paths));
+                related(reported, paths),
+                reported.offers().stream()
+                        .map(each -> new Offer(
+                                each.premise(), paths.apply(each.path()), each.line(), each.fact(), each.advice()))
+                        .toList());
     }
 
     private static List<CallChain.Call> related(ReportedFinding reported, UnaryOperator<String> paths) {

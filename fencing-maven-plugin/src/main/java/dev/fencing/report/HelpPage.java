@@ -18,6 +18,7 @@ public final class HelpPage {
 
     /** The pages that are not about a rule. */
     public static final List<String> GUIDES = List.of(
+            "assumptions",
             "claim-table-reference",
             "claim-tables",
             "command-line",

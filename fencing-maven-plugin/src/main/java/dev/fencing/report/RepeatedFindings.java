@@ -2,6 +2,7 @@ package dev.fencing.report;
 
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
+import dev.fencing.rule.allowance.Offer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -51,10 +52,16 @@ public final class RepeatedFindings {
         List<ReportedFinding> others = same.subList(1, same.size());
         List<Integer> lines =
                 others.stream().map(each -> each.place().line()).distinct().toList();
+        List<Offer> offers = same.stream().anyMatch(each -> each.offers().isEmpty())
+                ? List.of()
+                : same.stream()
+                        .flatMap(each -> each.offers().stream())
+                        .distinct()
+                        .toList();
         String further =
                 (isChange(first.finding()) ? "The method also changes it on " : "The same epoch is also used on ")
                         + (lines.size() == 1 ? "line " : "lines ") + Counted.list(lines, LISTED) + ".";
         return new ReportedFinding(
-                first.finding().adding(further), first.severity(), first.lines(), first.fingerprint(), others);
+                first.finding().adding(further), first.severity(), first.lines(), first.fingerprint(), others, offers);
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.baseline.Fingerprint;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
+import dev.fencing.rule.allowance.Offer;
 import java.util.Comparator;
 import java.util.List;
 
@@ -11,9 +12,15 @@ import java.util.List;
  * A finding with its configured severity, its file's lines and its fingerprint.
  *
  * @param repeats the other findings of its file that it stands for; {@link #equals} ignores them
+ * @param offers the assumptions that would settle it
  */
 public record ReportedFinding(
-        Finding finding, Severity severity, Lines lines, Fingerprint fingerprint, List<ReportedFinding> repeats) {
+        Finding finding,
+        Severity severity,
+        Lines lines,
+        Fingerprint fingerprint,
+        List<ReportedFinding> repeats,
+        List<Offer> offers) {
 
     static final Comparator<ReportedFinding> ORDER = Comparator.comparing(
                     (ReportedFinding f) -> f.finding().path())
@@ -28,7 +35,7 @@ public record ReportedFinding(
 
     /** Creates a finding that stands for no other. */
     public ReportedFinding(Finding finding, Severity severity, Lines lines, Fingerprint fingerprint) {
-        this(finding, severity, lines, fingerprint, List.of());
+        this(finding, severity, lines, fingerprint, List.of(), List.of());
     }
 
     public Rule rule() {

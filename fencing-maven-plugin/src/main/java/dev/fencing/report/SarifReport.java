@@ -9,6 +9,7 @@ import com.contrastsecurity.sarif.MultiformatMessageString;
 import com.contrastsecurity.sarif.Notification;
 import com.contrastsecurity.sarif.PartialFingerprints;
 import com.contrastsecurity.sarif.PhysicalLocation;
+import com.contrastsecurity.sarif.PropertyBag;
 import com.contrastsecurity.sarif.Region;
 import com.contrastsecurity.sarif.ReportingConfiguration;
 import com.contrastsecurity.sarif.ReportingDescriptor;
@@ -26,6 +27,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
+import dev.fencing.rule.allowance.Offer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -125,6 +128,12 @@ public final class SarifReport {
                         Notification.Level.WARNING,
                         "Module " + module.name() + " was not checked. " + module.description())));
         report.overrides().forEach(text -> notifications.add(notification(Notification.Level.NOTE, text)));
+        report.writes().stream()
+                .filter(group -> group.status() == WriteStatus.ASSUMED)
+                .forEach(group -> group.examples()
+                        .forEach(each -> notifications.add(notification(
+                                Notification.Level.NOTE,
+                                group.path() + ":" + each.line() + " writes " + group.table() + ". " + each.note()))));
         return new Invocation()
                 .withExecutionSuccessful(
                         report.modules().stream().noneMatch(module -> module.state() == ModuleReport.State.FAILED))
@@ -162,10 +171,28 @@ public final class SarifReport {
                                         .map(each -> location(each, options.pathPrefix()))
                                         .collect(Collectors.toCollection(LinkedHashSet::new))
                                 : null)
+                .withProperties(
+                        reported.offers().isEmpty() ? null : assumptions(reported.offers(), options.pathPrefix()))
                 .withSuppressions(reported.baselined() ? Set.of(suppression()) : null)
                 .withPartialFingerprints(new PartialFingerprints()
                         .withAdditionalProperty(LEGACY_FINGERPRINT, reported.legacyFingerprint() + ":" + legacyNumber)
                         .withAdditionalProperty(FINGERPRINT, reported.fingerprint() + ":" + number));
+    }
+
+    private static PropertyBag assumptions(List<Offer> offers, String prefix) {
+        return new PropertyBag()
+                .withAdditionalProperty(
+                        "assumptions",
+                        offers.stream()
+                                .map(each -> new TreeMap<String, Object>(Map.of(
+                                        "premise",
+                                        each.premise(),
+                                        "uri",
+                                        uri(each.path(), prefix),
+                                        "line",
+                                        each.line())))
+                                .distinct()
+                                .toList());
     }
 
     private static CodeFlow flow(CallChain chain, String prefix) {
@@ -193,11 +220,10 @@ public final class SarifReport {
     }
 
     private static Location location(String file, Region region, String prefix) {
-        String path = prefix.isBlank() ? file : prefix.strip().replace('\\', '/') + "/" + file;
+
         return new Location()
                 .withPhysicalLocation(new PhysicalLocation()
-                        .withArtifactLocation(new ArtifactLocation()
-                                .withUri(URI.create(uri(path)).normalize().toString()))
+                        .withArtifactLocation(new ArtifactLocation().withUri(uri(file, prefix)))
                         .withRegion(region));
     }
 
@@ -213,6 +239,12 @@ public final class SarifReport {
             }
         }
         return uri.toString();
+    }
+
+    private static String uri(String file, String prefix) {
+        return URI.create(uri(prefix.isBlank() ? file : prefix.strip().replace('\\', '/') + "/" + file))
+                .normalize()
+                .toString();
     }
 
     private static Set<ReportingDescriptor> rules() {

@@ -6,6 +6,7 @@ import java.util.Locale;
 public enum WriteStatus {
     OLD("in a migration from before the protection"),
     FENCED("proved safe from stale workers"),
+    ASSUMED("safe if an assumption in the source is true"),
     ALLOWED("exempted in the source"),
     BASELINED("accepted in the baseline"),
     UNVERIFIED("not proved either way"),

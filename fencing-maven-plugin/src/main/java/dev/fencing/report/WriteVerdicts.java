@@ -55,7 +55,7 @@ final class WriteVerdicts {
             case FENCED ->
                 coverage.withoutEpochColumn().contains(site.table())
                         ? new Verdict(WriteStatus.UNVERIFIED, NO_EPOCH_COLUMN)
-                        : new Verdict(WriteStatus.FENCED, site.note());
+                        : new Verdict(site.isAssumed() ? WriteStatus.ASSUMED : WriteStatus.FENCED, site.note());
             case ALLOWED -> new Verdict(WriteStatus.ALLOWED, site.note());
             case OLD -> new Verdict(WriteStatus.OLD, site.note());
             case VIOLATING -> violation(site);

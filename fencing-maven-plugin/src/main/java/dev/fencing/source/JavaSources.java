@@ -437,7 +437,7 @@ public final class JavaSources {
                                 : "Correct the syntax, or set maven.compiler.release to the file's Java version."));
     }
 
-    private ProgramIndex index() {
+    public ProgramIndex index() {
         return ConfiguredModule.index(module);
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.code.checks;
 import dev.fencing.code.checks.claims.CarriedEpochs;
 import dev.fencing.code.checks.claims.ClaimMethodCheck;
 import dev.fencing.code.checks.claims.FetchedClaimCheck;
+import dev.fencing.code.checks.claims.KnownWork;
 import dev.fencing.code.checks.claims.PresentedEpochs;
 import dev.fencing.code.checks.claims.SharedClaimCheck;
 import dev.fencing.code.checks.entities.EntityCheck;
@@ -17,6 +18,7 @@ import dev.fencing.code.checks.results.UnlockedReadCheck;
 import dev.fencing.code.checks.sql.ComputedNames;
 import dev.fencing.code.checks.sql.EpochCheck;
 import dev.fencing.code.checks.sql.FencedTransactionSql;
+import dev.fencing.code.commit.program.UntracedEpoch;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -56,6 +58,7 @@ final class MemberChecker {
     private final UnlockedReadCheck unlockedReads;
     private final TestedWriteCheck testedWrites;
     private final StaleInputCheck staleInputs;
+    private final KnownWork knownWork;
     private final FileFindings inFile;
     private final FencedTransactionSql transactions;
     private final JobFence jobFence;
@@ -78,6 +81,7 @@ final class MemberChecker {
         this.unlockedReads = new UnlockedReadCheck(program.orm(), program.queries(), summaries);
         this.testedWrites =
                 new TestedWriteCheck(module, declarations, program.queries(), program.mapperSql(), summaries);
+        this.knownWork = new KnownWork(program.proofs().model(), program.orm());
         this.staleInputs = new StaleInputCheck(module, declarations, summaries);
     }
 
@@ -91,7 +95,17 @@ final class MemberChecker {
         Set<SqlUse> counted = sqlUses.check(body, names);
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
-        EpochCheck.check(body, epochs.passedIn(member, body), summaries, inFile);
+        EpochCheck.check(
+                body,
+                epochs.passedIn(member, body).stream()
+                        .filter(each -> !UntracedEpoch.isAssumed(
+                                each.source(),
+                                body.file(),
+                                each.at(),
+                                program.proofs().model()))
+                        .toList(),
+                summaries,
+                inFile);
         staleInputs.check(body);
         if (!new SharedClaimCheck(body, summaries).check()) {
             fetchedClaims.check(member, body);
@@ -101,14 +115,16 @@ final class MemberChecker {
                         body,
                         new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction),
                         testedWrites,
-                        claimMethods.lastAcknowledgements()));
+                        claimMethods.lastAcknowledgements(),
+                        knownWork));
         for (Problem problem : body.problems()) {
             boolean elsewhere = problem.query().filter(this::readsOtherTables).isPresent();
             boolean unconcerned = problem.rule() == Rule.UnparsableSql
                     && !program.mentionsTable(SourceText.compact(file, problem.at()));
             boolean needsNoCount = problem.rule() == Rule.FencedResultIgnored
                     && body.code().isEmpty()
-                    && claimMethods.lastAcknowledgements().isAt(body, problem.at());
+                    && (claimMethods.lastAcknowledgements().isAt(body, problem.at())
+                            || knownWork.isAssumedAbsent(problem.rule(), file, problem.at()));
             if (elsewhere || unconcerned || needsNoCount) {
                 continue;
             }

@@ -1,6 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.checks.file.Suppressions;
+import dev.fencing.code.commit.program.AssumedCopies;
 import dev.fencing.code.paths.DeclaredWrites;
 import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.paths.StoredStatements;
@@ -47,7 +48,9 @@ public final class ProgramWrites {
     }
 
     public List<PathWrite> writesOf(Member member) {
-        List<PathWrite> executed = executedIn(member);
+        List<PathWrite> executed = executedIn(member).stream()
+                .map(each -> isAssumedCopy(member, each) ? each.asProved() : each)
+                .toList();
         List<PathWrite> wrapped = declaredWrites.ofWrapper(member, this::writtenIn);
         return wrapped.isEmpty()
                 ? executed
@@ -116,6 +119,16 @@ public final class ProgramWrites {
                 executedIn(member).stream()
                         .map(each -> each.reach().table().name().toString()),
                 files.get().listedIn(member).map(WriteSite::table));
+    }
+
+    private boolean isAssumedCopy(Member member, PathWrite write) {
+        return !program.declarations().claims().isEmpty()
+                && !write.reach().table().hasEpochColumn()
+                && write.site()
+                        .filter(site -> site.kind().equals("DIRTY CHECK"))
+                        .isPresent()
+                && new AssumedCopies(program.proofs().model())
+                        .isChangedAt(member, write.at().span(), Rule.UnfencedWrite);
     }
 
     private List<PathWrite> executedIn(Member member) {

@@ -78,6 +78,7 @@ final class SqlUseChecker {
                 context.transactions(),
                 saves,
                 context.jobFence(),
+                program.proofs().model(),
                 false);
         this.threadSql = new ThreadSql(program.orm(), sqlCheck, inFile, context.writes());
         this.messages = new MessageStrings(module);

@@ -8,6 +8,10 @@ import java.util.Optional;
 /** A place in the code that a path has reached. */
 public record Position(Member member, Span span) {
 
+    public static Position of(Member member) {
+        return new Position(member, member.method().span());
+    }
+
     /** Returns the line, except in decompiled code, whose lines are not those of its source. */
     public Optional<Integer> line() {
         SourceFile file = member.in().file();

@@ -135,4 +135,9 @@ public final class ExternalEffects {
     public static boolean isNondeterministic(String method) {
         return NONDETERMINISTIC.contains(method);
     }
+
+    public static boolean changesFile(String type, String method) {
+        return type.matches("java\\.(io\\.File|nio\\.file\\.Files)")
+                && method.matches("(delete|write|move|copy|rename).*");
+    }
 }

@@ -178,4 +178,13 @@ public final class StatementApis {
     public static boolean isOfTemplate(String type) {
         return type.startsWith("org.springframework.jdbc.core.");
     }
+
+    /** Whether a statement that a library generates for a method of this name is a query. */
+    public static boolean onlyReads(String method) {
+        return method.matches("(find|get|read|query|select|count|exists|fetch|list).*");
+    }
+
+    public static boolean setsSavepoint(String method) {
+        return method.equals("setSavepoint") || method.equals("createSavepoint");
+    }
 }

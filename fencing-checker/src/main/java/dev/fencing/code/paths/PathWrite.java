@@ -91,6 +91,11 @@ public record PathWrite(
         return new PathWrite(at, other, rule, subject, site, ofStatement, sql, indirection, statements);
     }
 
+    /** Returns a copy that needs no claim check. */
+    public PathWrite asProved() {
+        return with(reach.with(Reach.Check.PROVED));
+    }
+
     PathWrite through(Optional<Indirection> other) {
         return new PathWrite(at, reach, rule, subject, site, ofStatement, sql, other, statements);
     }

@@ -34,6 +34,7 @@ public final class Names {
             "FencedJob",
             "FencedTable",
             "FencedWrite",
+            "FencingAssumption",
             "FencingEpoch",
             "NonJobWriter",
             "UnfencedWriteAllowed");

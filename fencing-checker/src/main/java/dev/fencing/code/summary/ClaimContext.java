@@ -1,5 +1,7 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.assumptions.Assumptions;
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.locks.Locks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -87,6 +89,12 @@ public final class ClaimContext {
         @Override
         public boolean commitWithCheck() {
             return member.filter(each -> Locks.of(module).commitsWithCheck(each, calls.get()))
+                    .isPresent();
+        }
+
+        @Override
+        public boolean areOfAssumedCheck() {
+            return member.filter(each -> Assumptions.of(module).covers(Premise.SQL_CHECKS_CLAIM, each))
                     .isPresent();
         }
     }

@@ -11,6 +11,8 @@ import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.proof.fence.JobRowCheck;
 import dev.fencing.proof.fence.JobRowQuery;
 import dev.fencing.proof.fence.JobRowWrite;
+import dev.fencing.proof.fence.PossibleCheck;
+import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.parse.Commits;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.TableReads;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,7 +71,9 @@ public record StatementRole(
             false);
 
     /** A bind parameter, as {@link dev.fencing.rule.Bindings#boundTo} identifies it. */
-    public record Bind(String name, int ordinal) {}
+    public record Bind(String name, int ordinal) {
+        public static final Bind UNKNOWN = new Bind("", -1);
+    }
 
     /**
      * A claim check; see {@link JobRowCheck.Checked}.
@@ -83,7 +88,9 @@ public record StatementRole(
             Bind epoch,
             Set<String> constantKey,
             boolean returnsWholeRow,
-            boolean needsHeldJob) {}
+            boolean needsHeldJob,
+            boolean raisesEpoch,
+            boolean isAssumed) {}
 
     /** A write to a claim table; see {@link JobRowWrite}. It {@code grants} if it is a correct claim. */
     public record RowWrite(
@@ -120,7 +127,9 @@ public record StatementRole(
                                 bind(tokens, checked.epoch()),
                                 checked.key().isEmpty() ? keyValues(sql, checked.table()) : Set.of(),
                                 checked.returned() == JobRowCheck.Returned.WHOLE_ROW,
-                                needsHeldJob(writes, checked.table())))
+                                needsHeldJob(writes, checked.table()),
+                                writes.stream().anyMatch(each -> ClaimWrites.increments(checked.table(), each)),
+                                false))
                         : Optional.empty(),
                 result instanceof JobRowCheck.Flawed flawed ? Optional.of(flawed.why()) : Optional.empty(),
                 isQuery && namesClaims,
@@ -194,11 +203,47 @@ public record StatementRole(
         return rowWrite.filter(each -> each.inserts() && !each.grants()).isPresent();
     }
 
+    public boolean isAssumedCheck() {
+        return check.filter(Check::isAssumed).isPresent();
+    }
+
+    /** Returns the role of the same statement if the user assumes that it is a claim check. */
+    public StatementRole assuming(PossibleCheck possible, Tokens tokens) {
+        Optional<JobRowCheck.Checked> known = possible.known();
+        Check assumed = new Check(
+                possible.table(),
+                known.map(each -> binds(tokens, each.key())).orElse(Map.of()),
+                known.map(JobRowCheck.Checked::hasKey).orElse(true),
+                known.map(each -> bind(tokens, each.epoch())).orElse(Bind.UNKNOWN),
+                Set.of(),
+                false,
+                false,
+                false,
+                true);
+        Tokens main = PossibleCheck.mainPart(tokens);
+        ClaimOutput result = main.is(0, "SELECT")
+                ? main.hasAny("COUNT") ? ClaimOutput.ROW_WITH_COUNT : ClaimOutput.FOUND_ROWS
+                : main.hasAny("RETURNING", "OUTPUT") ? ClaimOutput.CHANGED_ROWS : ClaimOutput.COUNT;
+        return new StatementRole(
+                Optional.of(assumed),
+                Optional.empty(),
+                readsClaims,
+                result,
+                false,
+                true,
+                checkedTable,
+                rowWrite,
+                rowRead,
+                changesJobs);
+    }
+
     /** Returns the parameters whose values a proof needs. */
     public List<Bind> binds() {
         return Stream.concat(
                         check.stream()
-                                .flatMap(each -> Stream.concat(each.key().values().stream(), Stream.of(each.epoch()))),
+                                .flatMap(each -> Stream.concat(
+                                        each.key().values().stream(),
+                                        Stream.of(each.epoch()).filter(Predicate.not(Bind.UNKNOWN::equals)))),
                         Stream.concat(
                                 rowWrite.stream().flatMap(each -> each.key().stream()),
                                 rowRead.stream()

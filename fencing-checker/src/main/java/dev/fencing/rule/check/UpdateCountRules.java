@@ -5,6 +5,7 @@ import dev.fencing.proof.claim.ClaimProof;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.fence.ClaimCheck;
+import dev.fencing.proof.fence.PossibleCheck;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.parse.ParsedSql;
@@ -35,8 +36,14 @@ public final class UpdateCountRules {
     public boolean matters(ParsedSql sql, WriteContext context) {
         ParsedSql resolved = ConfiguredTables.resolve(sql, context.configuredTables(), declarations);
         ClaimSetting setting = new ClaimStatements(declarations).setting(resolved, context);
+        boolean isAssumed = context.values().areOfAssumedCheck()
+                && PossibleCheck.of(resolved.tokens(), resolved.writes(), declarations)
+                        .filter(each -> each.known().isEmpty())
+                        .isPresent();
         return anyWrite(
-                resolved, (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table, setting));
+                resolved,
+                (write, table) ->
+                        context.nonJobReason(table).isEmpty() && (isAssumed || matters(write, table, setting)));
     }
 
     /** See {@link ClaimStatements#endsPassedClaim}. */

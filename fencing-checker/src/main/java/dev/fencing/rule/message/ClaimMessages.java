@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /** The messages and fixes for writes to claim tables. */
 public final class ClaimMessages {
 
+    /** On a worker's method, an allowance would also cover the writes of all its callees. */
+    public static final String ON_ONE_STATEMENT = "put @UnfencedWriteAllowed on a method that has only this write.";
+
     private ClaimMessages() {}
 
     public static Diagnostic claim(ClaimTable table, Write write, String reason, String nextEpoch, Wording wording) {
@@ -207,7 +210,10 @@ public final class ClaimMessages {
                 problem
                         + (epochSubstitute.isEmpty() && !hasCallers
                                 ? " A caller without a claim can add " + onlyFree + "."
-                                : epochSubstitute),
+                                : epochSubstitute)
+                        + (ClaimWrites.renewsByOwner(table, write)
+                                ? " If a late heartbeat does no harm, " + ON_ONE_STATEMENT
+                                : ""),
                 Advice.of(
                                 ClaimWrites.hasNoCondition(write)
                                         ? "Select the job by key and epoch: WHERE <its key> AND " + comparison

@@ -48,6 +48,13 @@ public final class ClaimWrites {
                 && (cancels(write) || condition.stream().anyMatch(part -> testsExpiry(table, part)));
     }
 
+    /** Whether an update sets only the lease, of the jobs that have a worker's name. */
+    static boolean renewsByOwner(ClaimTable table, Write write) {
+        return write instanceof Write.Update update
+                && mentionsOwner(Condition.partsOf(write))
+                && update.assignments().stream().allMatch(each -> each.column().equals(table.leaseColumn()));
+    }
+
     /** Whether the statement may be meant to take a job from a worker that has stopped. */
     static boolean mayRelease(ClaimTable table, Write write) {
         return Condition.partsOf(write).stream().anyMatch(part -> testsExpiry(table, part))

@@ -1,5 +1,7 @@
 package dev.fencing.driver.find;
 
+import dev.fencing.code.assumptions.Assumptions;
+import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.driver.Progress;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.LoadedModule;
@@ -12,6 +14,7 @@ import dev.fencing.report.Counted;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JobStep;
@@ -132,6 +135,26 @@ public final class ProgramCheck {
                         declarations.claims().stream().flatMap(table -> ProtocolSteps.of(protocols, table).stream()))
                 .filter(step -> module.inputs().texts().containsKey(step.path()))
                 .toList();
+    }
+
+    boolean hasClaimTable() {
+        return !declarations.claims().isEmpty();
+    }
+
+    static List<Finding> findings(Map<LoadedModule, Found> found) {
+        return found.values().stream()
+                .flatMap(each -> each.result().findings().stream())
+                .toList();
+    }
+
+    /** Checks the program a last time, with every premise granted. */
+    Trial trial(List<Finding> before, Optional<Protocols> shared) {
+        Assumptions.of(sources.index()).beginTrial();
+        return new Trial(
+                sources.index(),
+                before,
+                findings(shared.map(this::run).orElseGet(this::run)),
+                new ProtocolView(program, group)::line);
     }
 
     /** A module's migrations may change the counter that another module's claims use. */

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * A judged module with its report, before any baseline is applied.
@@ -64,6 +65,11 @@ public record CheckedModule(
 
     /** Returns the module's report, with the findings suppressed that are so in the report of all modules. */
     public Report suppressedAs(Report together) {
+        return suppressedAs(together, each -> each);
+    }
+
+    /** The same, with a last change to each finding that remains. */
+    public Report suppressedAs(Report together, UnaryOperator<ReportedFinding> explained) {
         Set<Finding> suppressed = new HashSet<>();
         together.baselined().forEach(each -> suppressed.add(each.finding()));
         // A baseline may have lowered the severity of a finding, or added to its message.
@@ -77,6 +83,7 @@ public record CheckedModule(
                 RepeatedFindings.joined(report.shown().stream()
                         .filter(each -> !suppressed.contains(each.finding()))
                         .map(each -> changed.getOrDefault(each.finding(), each))
+                        .map(explained)
                         .toList()),
                 report.shown().stream()
                         .filter(each -> suppressed.contains(each.finding()))

@@ -1,6 +1,8 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Worklist;
+import dev.fencing.code.assumptions.Assumptions;
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
@@ -46,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reports the writes that a library generates for a claim table. They select the row by its id, so they also hit a row
@@ -104,7 +107,9 @@ public final class ClaimEntityCheck {
         this.generated = new GeneratedWrites(orm);
         this.unexplained =
                 declarations.claims().isEmpty() ? Optional.empty() : Optional.of(new UnexplainedCalls(orm, statements));
-        this.claimed = orm.entities().all().stream()
+        this.claimed = Stream.concat(
+                        orm.entities().all().stream(),
+                        Entities.of(module).all().stream().filter(this::mayBeAssumedSaved))
                 .flatMap(entity -> entity.rows().stream()
                         .flatMap(table -> declarations.claim(table).stream())
                         .limit(1)
@@ -112,6 +117,7 @@ public final class ClaimEntityCheck {
                 .toList();
         this.changes = new JobChanges(orm, claimed.stream().map(Claimed::entity).toList(), rows);
         this.writeBacks = claimed.stream()
+                .filter(each -> !mayBeAssumedSaved(each.entity()))
                 .map(each -> new WriteBackCheck(orm, each.entity(), each.table()))
                 .toList();
     }
@@ -255,13 +261,19 @@ public final class ClaimEntityCheck {
         return !mayChangeResult
                 && claimed.stream()
                         .anyMatch(each -> each.table().equals(table)
-                                && each.entity().tracked()
+                                && (each.entity().tracked() || mayBeAssumedSaved(each.entity()))
                                 && !cascadesToJobs(each.entity()));
+    }
+
+    private boolean mayBeAssumedSaved(Entity entity) {
+        return Assumptions.of(graph.module()).mayCover(Premise.SAVES_LOCKED_JOB)
+                && !orm.entities().all().contains(entity);
     }
 
     /** A method that changes the entity and then saves it makes one mistake. */
     private void check(Mention at, SqlUse use, boolean isReported, RowStatementCheck rules, FileFindings findings) {
         String method = use.generated().orElseThrow();
+
         if (!isReported || ManagedEntities.deletes(method)) {
             generated
                     .changedBy(at, use)

@@ -10,9 +10,12 @@ import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.message.CallerFixes;
+import dev.fencing.rule.message.ClaimMessages;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.Wording;
@@ -54,7 +57,8 @@ record JobEntityFixes(
         if (gap.isEmpty()) {
             fix = "Use " + query(kind);
         } else if (gap.get().asksForLock()) {
-            fix = gap.get().fix() + " " + afterLock() + " Or use " + query(kind);
+            fix = gap.get().fix() + " " + afterLock() + " Or use " + query(kind)
+                    + (hasVersion() ? " If @Version makes it safe, " + ClaimMessages.ON_ONE_STATEMENT : "");
         } else {
             fix = gap.get().lowersEpoch() && !claims() ? ownColumn() : gap.get().fix();
         }
@@ -77,6 +81,13 @@ record JobEntityFixes(
     private boolean isOfOperator() {
         return !claims()
                 && (JobCode.isNonJobWriter(member) || Initiators.of(graph).areOnly(Initiators.Kind.REQUEST, member));
+    }
+
+    private boolean hasVersion() {
+        return mapped.stream()
+                .flatMap(each -> graph.module().hierarchy(each.in()).stream())
+                .flatMap(ProgramIndex.Known::fields)
+                .anyMatch(each -> Trees.hasAnnotation(each.field().annotations(), "Version"));
     }
 
     private String annotation() {

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.results;
 
+import dev.fencing.code.checks.claims.KnownWork;
 import dev.fencing.code.checks.claims.LastAcknowledgements;
 import dev.fencing.code.models.effects.Retries;
 import dev.fencing.code.results.Mistake;
@@ -25,7 +26,11 @@ public final class ResultCheck {
     private ResultCheck() {}
 
     public static List<Problem> check(
-            MethodState body, BodyCalls calls, TestedWriteCheck testedWrites, LastAcknowledgements last) {
+            MethodState body,
+            BodyCalls calls,
+            TestedWriteCheck testedWrites,
+            LastAcknowledgements last,
+            KnownWork work) {
         List<Problem> problems = new ArrayList<>();
         for (Statement code : body.code()) {
             ResultAnalysis analysis = ResultAnalysis.of(code, calls);
@@ -34,6 +39,8 @@ public final class ResultCheck {
             }
             Stream.concat(analysis.defects().stream(), calls.defectsInCallees().stream())
                     .filter(defect -> !(isDropped(defect) && last.isAt(body, defect.at())))
+                    .filter(defect -> !((isDropped(defect) || isCaught(defect))
+                            && work.isAssumedAbsent(describe(defect, body).rule(), body.file(), defect.at())))
                     .map(defect -> describe(defect, body))
                     .forEach(problems::add);
             problems.addAll(testedWrites.check(body, analysis, calls));
@@ -46,6 +53,10 @@ public final class ResultCheck {
     private static boolean isDropped(Defect defect) {
         return defect.kind() == ResultAnalysis.Kind.IGNORED
                 && Set.of(Mistake.UNUSED, Mistake.LOGGED).contains(defect.mistake());
+    }
+
+    private static boolean isCaught(Defect defect) {
+        return defect.kind() == ResultAnalysis.Kind.CAUGHT || defect.kind() == ResultAnalysis.Kind.CAUGHT_WITH_OTHERS;
     }
 
     private static Problem describe(Defect defect, MethodState body) {

@@ -7,6 +7,8 @@ import dev.fencing.code.checks.file.BoundTickets;
 import dev.fencing.code.checks.file.StatementParameters;
 import dev.fencing.code.checks.former.FormerReports;
 import dev.fencing.code.checks.former.FormerWrappers;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.program.UntracedEpoch;
 import dev.fencing.code.library.Library;
 import dev.fencing.code.models.builders.BuilderAdvice;
 import dev.fencing.code.models.mybatis.MapperScripts;
@@ -63,6 +65,7 @@ public record SqlCheck(
         FencedTransactionSql transactions,
         SaveCheck saves,
         JobFence jobFence,
+        TransactionModel model,
         boolean assumesJob) {
 
     /** The rules that concern the statement itself, and are reported where it is written. */
@@ -75,7 +78,7 @@ public record SqlCheck(
             Rule.RevivedJob);
 
     SqlCheck inJob() {
-        return new SqlCheck(module, file, declarations, checker, queries, transactions, saves, jobFence, true);
+        return new SqlCheck(module, file, declarations, checker, queries, transactions, saves, jobFence, model, true);
     }
 
     /**
@@ -89,6 +92,10 @@ public record SqlCheck(
         ParsedSql atUse = module.sql().parse(text.atUse());
         Bindings bindings = (name, ordinal) -> {
             Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(atUse));
+            if (bound.filter(each -> UntracedEpoch.isAssumed(each.source(), body.file(), each.at(), model))
+                    .isPresent()) {
+                return new Source.Claim();
+            }
             if (bound.isEmpty() || bound.get().source() instanceof Source.Unknown) {
                 unknown.add(bound.map(SqlUse.Bound::at));
             }

@@ -1,6 +1,8 @@
 package dev.fencing.code.commit.claimcheck;
 
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.program.AssumedSql;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.ConnectionId;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -53,8 +56,22 @@ public record CheckedClaims(
             return sql.role().flaw().map(why -> flawed(call, why)).orElse(Set.of());
         }
         StatementRole.Check check = sql.role().check().get();
+        Position statement =
+                call.targets().stream().findFirst().map(Position::of).orElse(call.position());
+        if (check.isAssumed() && !model.assumptions().grant(new AssumedSql(model).doubtsAbout(statement))) {
+            flaws.flaw(Gap.otherEpoch(call.frame().member()));
+            return Set.of();
+        } else if (check.epoch().equals(StatementRole.Bind.UNKNOWN)) {
+            return assumed().ofOneJob(Tracked.from(call.operands()));
+        }
         Tracked epoch = valueOf(sql, check.epoch(), call, state);
-        if (!isEpochOfOneClaim(epoch)) {
+        Map<String, Tracked> key = new LinkedHashMap<>();
+        check.key().forEach((column, parameter) -> key.put(column, valueOf(sql, parameter, call, state)));
+        // Outside a transaction, a check protects no other statement, so it needs no assumption.
+        Supplier<Set<ClaimId>> assumed = () -> state.on(connection).isPresent() || check.isAssumed()
+                ? assumed().ofStatement(key.values(), epoch, sql, call)
+                : Set.of();
+        if (!isEpochOfOneClaim(epoch) && assumed.get().isEmpty()) {
             flaws.flaw(Gap.otherEpoch(call.frame().member()));
             return Set.of();
         }
@@ -68,9 +85,8 @@ public record CheckedClaims(
         if (!check.table().hasTicket() && !model.claimMethods().mayAlwaysClaim(check.table(), check.constantKey())) {
             return flawed(call, "selects its row by a constant that is not known to be the key of the claim");
         }
-        Map<String, Tracked> key = new LinkedHashMap<>();
-        check.key().forEach((column, parameter) -> key.put(column, valueOf(sql, parameter, call, state)));
-        Set<ClaimId> claims = ofKey(check.table(), key, check.hasKey(), epoch);
+        Set<ClaimId> proved = isEpochOfOneClaim(epoch) ? ofKey(check.table(), key, check.hasKey(), epoch) : Set.of();
+        Set<ClaimId> claims = proved.isEmpty() ? assumed.get() : proved;
         if (claims.isEmpty()) {
             flaws.flaw(Gap.otherKey(call.frame().member()));
         } else if (sql.isMapperQuery()
@@ -85,6 +101,10 @@ public record CheckedClaims(
         Map<String, Tracked> key = new LinkedHashMap<>();
         values.forEach(each -> key.put(table.keyColumns().get(key.size()), each));
         return isEpochOfOneClaim(epoch) ? ofKey(table, key, true, epoch) : Set.of();
+    }
+
+    public AssumedClaims assumed() {
+        return new AssumedClaims(model, keys);
     }
 
     /** Returns the state in which the check of some claims has found its row. */

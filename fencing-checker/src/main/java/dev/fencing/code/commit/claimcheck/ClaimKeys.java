@@ -62,6 +62,7 @@ public final class ClaimKeys {
     private final Map<Identity, ClaimId> batches = new HashMap<>();
 
     private final Set<ClaimId> rows = new HashSet<>();
+    private final Set<ClaimId> lookedUp = new HashSet<>();
 
     public ClaimKeys(TransactionModel model, BuiltObjects built, PairingListener pairings) {
         this.model = model;
@@ -93,6 +94,17 @@ public final class ClaimKeys {
     /** Notes that a claim is one of those that a call has returned together. */
     public void taken(ClaimId claim, Set<ClaimId> from) {
         setArguments(claim, argumentsOf(from));
+        lookedUp.remove(claim);
+    }
+
+    /** Notes that a value was taken from a field, a map or the like, so that its claim may be the same as another. */
+    public State.Result lookedUp(State.Result result) {
+        lookedUp.addAll(result.value().claims());
+        return result;
+    }
+
+    public boolean isLookedUp(ClaimId claim) {
+        return claim.equals(ClaimId.EARLIER) || lookedUp.contains(claim);
     }
 
     private void setArguments(ClaimId claim, Set<Identity> arguments) {

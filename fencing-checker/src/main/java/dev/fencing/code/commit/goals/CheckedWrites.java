@@ -1,6 +1,8 @@
 package dev.fencing.code.commit.goals;
 
 import dev.fencing.budget.Worklist;
+import dev.fencing.code.assumptions.Doubt;
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
@@ -9,6 +11,7 @@ import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.Site;
+import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.paths.PathWrite;
@@ -18,6 +21,8 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -108,7 +113,9 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                         && (reach.check() == Reach.Check.PROVED || addsTransaction(member));
         return verdicts.computeIfAbsent(new Question(member, code.span(), reach.table(), mayProve), key -> {
             List<Site> unproved = mayProve ? unproved(member, code, reach.table()) : null;
-            if (unproved != null && unproved.isEmpty()) {
+            if (unproved != null
+                    ? isProved(member, code, reach.table(), Set.of())
+                    : isProvedInCallers(member, code, reach.table())) {
                 return Reach.Check.PROVED;
             }
             boolean isCompiled = unproved != null
@@ -121,10 +128,49 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     /** Whether a method may prove more than its callees, because it begins a transaction, or has a proxy begin one. */
     private boolean addsTransaction(Member member) {
         return model.mayBegin(member)
+                || sendsAssumedCheck(member)
+                || model.callees(member).anyMatch(each -> !each.hasBody() && sendsAssumedCheck(each))
                 || model.callees(member)
                         .anyMatch(callee ->
                                 model.spring().advice(callee).transaction().isPresent()
                                         && model.spring().passage(callee) == Passage.UNKNOWN);
+    }
+
+    /** Such a statement is a transaction by itself, for the writes that it contains. */
+    private boolean sendsAssumedCheck(Member member) {
+        return model.effects().hasItself(member, Effect.CHECKS)
+                && model.statementsIn(member).stream().anyMatch(StatementRole::isAssumedCheck);
+    }
+
+    /** Whether all writes below an expression are proved. It records the assumptions on which they then depend. */
+    private boolean isProved(Member member, Expression code, FencedTable table, Set<Doubt> further) {
+        if (!unproved(member, code, table).isEmpty()) {
+            return false;
+        }
+        WriteProof proof = proof(member);
+        Span root = proof.siteOf(model.graph().body(member), code);
+        proof.met.stream()
+                .filter(site -> site.root().equals(root))
+                .forEach(site -> model.assumptions()
+                        .settle(Rule.UnfencedWrite, site.member(), site.at(), ClaimId.union(proof.doubts, further)));
+        return true;
+    }
+
+    /**
+     * The paths of a write begin at the method that claims. The user may assume that it runs only in its callers'
+     * transactions.
+     */
+    private boolean isProvedInCallers(Member member, Expression code, FencedTable table) {
+        List<Links.Link> callers = model.links().to(member);
+        Doubt doubt = new Doubt(
+                Premise.SAME_TRANSACTION, member, code.span(), "the method always runs in a transaction of its caller");
+        return !callers.isEmpty()
+                && model.callees(member).anyMatch(model::claims)
+                && EntryPoints.of(model.graph()).of(member).isEmpty()
+                && model.assumptions().covers(Premise.SAME_TRANSACTION, member)
+                && callers.stream()
+                        .allMatch(link -> model.mayBegin(link.caller())
+                                && isProved(link.caller(), link.call(), table, Set.of(doubt)));
     }
 
     @Override

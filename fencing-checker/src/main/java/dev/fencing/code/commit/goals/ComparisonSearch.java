@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.claimcheck.CallStack;
@@ -152,6 +153,12 @@ final class ComparisonSearch
     @Override
     public boolean isReachedFrom(Member member) {
         return model.has(member, Effect.LOCKS_KEY) || KeyFields.mayAssign(member, read);
+    }
+
+    /** It must see every check on which a proof may rely. */
+    @Override
+    public Optional<Set<Doubt>> assumed() {
+        return Optional.of(new HashSet<>());
     }
 
     @Override

@@ -3,11 +3,14 @@ package dev.fencing.code.commit.goals;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.claimcheck.CallStack;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
 import dev.fencing.code.commit.interpreter.Prover;
+import dev.fencing.code.commit.program.AssumedCopies;
+import dev.fencing.code.commit.program.AssumedSql;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.EntryPoints;
@@ -17,6 +20,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Rule;
 import dev.fencing.table.RowLock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,7 +81,19 @@ public final class HeldRows {
 
     /** Answers for a statement that some calls of a method execute, or that a library runs for the method. */
     RowLock ofStatement(Member member, Set<Span> calls) {
-        return prove(member, calls, true);
+        RowLock lock = prove(member, calls, true);
+        Span at = calls.stream().findFirst().orElse(member.method().span());
+        return lock == RowLock.NONE
+                        && calls.size() < 2
+                        && model.sql().isAssumedCheck(member, at)
+                        && model.assumptions()
+                                .settle(
+                                        Rule.UnfencedAcknowledgement,
+                                        member,
+                                        at,
+                                        new AssumedSql(model).doubtsAbout(new Position(member, at)))
+                ? RowLock.BY_EPOCH
+                : lock;
     }
 
     /** Whether such a statement, on any table, commits only together with a successful claim check. */
@@ -113,7 +129,12 @@ public final class HeldRows {
                                         && model.has(each, Effect.BYPASSES_ENTITIES))
                                 .flatMap(each -> run.apply(each).gapAt(site).stream())
                                 .filter(RowGaps::isInterference)
-                                .findFirst());
+                                .findFirst())
+                        .filter(any -> Objects.requireNonNull(
+                                                changes.apply(member).get(site))
+                                        .assigned()
+                                        .isEmpty()
+                                || !new AssumedCopies(model).isChangedAt(member, site, Rule.UnfencedAcknowledgement));
                 all.put(
                         site,
                         new Outcome<>(
@@ -219,6 +240,8 @@ public final class HeldRows {
             }
             links.to(next).stream().map(Links.Link::caller).forEach(pending::add);
         }
+        all.forEach(proof -> sites.forEach(
+                site -> model.assumptions().settle(Rule.UnfencedAcknowledgement, member, site, proof.doubts)));
         return new Outcome<>(
                 all,
                 Optional.of(gaps.getOrDefault(true, gaps.getOrDefault(false, Gap.NO_CHECK)))

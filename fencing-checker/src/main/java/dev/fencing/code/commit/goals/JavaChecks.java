@@ -1,6 +1,7 @@
 package dev.fencing.code.commit.goals;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.claimcheck.CallStack;
@@ -107,6 +108,8 @@ public final class JavaChecks implements ComparisonJudge {
         }
         boolean hasClaim = model.claimMethods().isGivenClaim(member)
                 || model.claimMethods().areReachedFrom(member);
-        return hasClaim && model.mayBegin(member) && model.has(member, Effect.LOCKS_KEY);
+        return (hasClaim || model.assumptions().mayCover(Premise.SAME_JOB))
+                && model.mayBegin(member)
+                && model.has(member, Effect.LOCKS_KEY);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.claimcheck.GapListener;
@@ -86,6 +87,12 @@ final class MissedChecks implements Goal, MissListener, StatementListener, GapLi
     public boolean isReachedFrom(Member member) {
         return (model.has(member, Effect.CHECKS) || model.has(member, Effect.ENQUEUES))
                 && !model.claimMethods().startsOwnJob(member);
+    }
+
+    /** It must see every check on which a proof may rely. */
+    @Override
+    public Optional<Set<Doubt>> assumed() {
+        return Optional.of(new HashSet<>());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.claimcheck.Sent;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -65,6 +67,12 @@ final class RolledBackClaims implements Goal, CallListener, ClaimResultListener,
     @Override
     public boolean isReachedFrom(Member member) {
         return model.claimMethods().withWaitingCallers().contains(member);
+    }
+
+    /** It must see every check on which a proof may rely. */
+    @Override
+    public Optional<Set<Doubt>> assumed() {
+        return Optional.of(new HashSet<>());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.RowGaps;
@@ -41,6 +42,7 @@ abstract class RowProof implements SiteGoal, RowListener, GapListener, PairingLi
     final TransactionModel model;
     final Member member;
     final Set<ClaimKeys.Pairing> pairings = new HashSet<>();
+    final Set<Doubt> doubts = new HashSet<>();
     private final Set<Member> chain;
     private final Map<Member, Set<Span>> visited = new HashMap<>();
     private final Set<Identity.Step> keyFields = new HashSet<>();
@@ -97,6 +99,11 @@ abstract class RowProof implements SiteGoal, RowListener, GapListener, PairingLi
     @Override
     public void assume(ClaimKeys.Pairing pairing) {
         pairings.add(pairing);
+    }
+
+    @Override
+    public Optional<Set<Doubt>> assumed() {
+        return Optional.of(doubts);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
@@ -62,6 +63,7 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
 
     final Set<CheckedWrites.Mismatch> mismatches = new LinkedHashSet<>();
     final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
+    final Set<Doubt> doubts = new HashSet<>();
     boolean isComplete;
 
     private final TransactionModel model;
@@ -82,6 +84,11 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
     @Override
     public void assume(ClaimKeys.Pairing pairing) {
         pairings.add(pairing);
+    }
+
+    @Override
+    public Optional<Set<Doubt>> assumed() {
+        return Optional.of(doubts);
     }
 
     @Override

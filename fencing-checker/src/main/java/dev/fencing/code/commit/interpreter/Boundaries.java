@@ -1,9 +1,13 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.spring.ProxyAdvice;
 import dev.fencing.code.commit.spring.TransactionRules;
+import dev.fencing.code.commit.spring.Wiring;
+import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.Closure;
 import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Frame;
@@ -18,12 +22,14 @@ import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -96,7 +102,10 @@ record Boundaries(Interpreter run) {
         boolean isKnown = run.trustsWiring
                 || rules.manager()
                         .filter(run.model.spring().wiring()::isOwnManager)
-                        .isPresent();
+                        .isPresent()
+                || (rules.propagation().ensuresTransaction()
+                        && run.model.spring().wiring().mayHaveOnlyOwnManagers()
+                        && isManagerAssumed(Position.of(method)));
         return ofSpring(
                 frame,
                 at,
@@ -142,12 +151,7 @@ record Boundaries(Interpreter run) {
         Span at = call.span();
         String name = "the callback of " + call.name() + "() in " + frame.name();
         if (run.model.spring().wiring().isTemplateCall(frame.body(), call.call())) {
-            Set<Propagation> propagations = arguments.size() > 1
-                    ? Set.of(Propagation.UNKNOWN)
-                    : run.model
-                            .spring()
-                            .wiring()
-                            .propagations(frame.member(), frame.body().receiver(call.call()), run.trustsWiring);
+            Set<Propagation> propagations = arguments.size() > 1 ? Set.of(Propagation.UNKNOWN) : ofTemplate(call);
             if (run.trustsWiring) {
                 boolean isUntraced = run.model
                         .spring()
@@ -174,6 +178,28 @@ record Boundaries(Interpreter run) {
                     (state, thrown) -> run.ends.commit(state, connection, Gap.mayCommit(name))));
         }
         return Optional.empty();
+    }
+
+    private Set<Propagation> ofTemplate(Invocation call) {
+        Wiring wiring = run.model.spring().wiring();
+        Member member = call.frame().member();
+        Expression template = call.body().receiver(call.call());
+        Set<Propagation> known = wiring.propagations(member, template, run.trustsWiring);
+        return known.equals(Set.of(Propagation.UNKNOWN))
+                        && wiring.mayBeOwnTemplate(member, template)
+                        && isManagerAssumed(call.position())
+                ? wiring.propagations(member, template, true)
+                : known;
+    }
+
+    private boolean isManagerAssumed(Position at) {
+        return run.model
+                .assumptions()
+                .grant(
+                        Premise.SAME_TRANSACTION,
+                        at.member(),
+                        at.span(),
+                        "this is a writable transaction on the DataSource that the statements use");
     }
 
     /** The caller of the first method may have a transaction, which changes nothing. */
@@ -210,12 +236,16 @@ record Boundaries(Interpreter run) {
                         : scope.on(connection, propagation == Propagation.NESTED ? ConnectionId.UNKNOWN : connection));
         boolean followsCommit = joins && run.model.spring().afterCommit().covers(frame.member(), at);
         boolean isSeparate = !joins && entry.on(scope.thread()).isPresent();
+        Set<ClaimId> outer = entry.on(scope.thread())
+                .filter(any -> propagation == Propagation.NESTED)
+                .map(Transaction::held)
+                .orElse(Set.of());
+        Function<State, Optional<State>> keepsLocks =
+                state -> run.connections.backTo(outer, scope.thread(), new Position(frame.member(), at), state);
+        Transaction begun =
+                Transaction.begin(false).check(keepsLocks.apply(entry).isPresent() ? outer : Set.of());
         return around(
-                inner,
-                entry.with(connection, Optional.of(Transaction.begin(false))),
-                Tracked.on(connection),
-                code,
-                (open, thrown) -> {
+                inner, entry.with(connection, Optional.of(begun)), Tracked.on(connection), code, (open, thrown) -> {
                     State state = run.tracker.loaded().ending(connection, open);
                     if (followsCommit) {
                         run.ends.mayCommit(state, Gap.AFTER_COMMIT);
@@ -229,7 +259,7 @@ record Boundaries(Interpreter run) {
                         run.hooks.flaws.flaw(Gap.separateCheck(name));
                     }
                     return thrown.filter(rollsBack).isPresent()
-                            ? state.rolledBack(connection)
+                            ? keepsLocks.apply(state).orElse(state).rolledBack(connection)
                             : run.ends.commit(
                                     state,
                                     connection,

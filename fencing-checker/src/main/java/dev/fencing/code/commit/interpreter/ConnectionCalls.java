@@ -1,7 +1,10 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.state.Frame;
@@ -29,6 +32,9 @@ import java.util.Set;
  */
 record ConnectionCalls(Interpreter run) {
 
+    /** The claims that were held when a savepoint was set. */
+    private record Savepoint(ConnectionId connection, Set<ClaimId> held) {}
+
     /** Evaluates a call of a library, if it is one of those. */
     Optional<State.Result> call(Invocation call, State state) {
         Frame frame = call.frame();
@@ -50,6 +56,12 @@ record ConnectionCalls(Interpreter run) {
                     ? closed(state, released, Gap.mayCommit("releasing the connection in " + frame.name()))
                     : state;
             return Optional.of(after.giving(Tracked.UNKNOWN));
+        } else if (StatementApis.setsSavepoint(call.name())
+                && state.on(connection).isPresent()
+                && run.model.assumptions().mayCover(Premise.SAME_TRANSACTION)) {
+            run.failures.ofLibrary(call, state, state);
+            return state.on(connection)
+                    .map(open -> state.giving(Tracked.UNKNOWN.holding(new Savepoint(connection, open.held()))));
         } else if (call.name().equals("setRollbackOnly")) {
             return Optional.of(
                     state.update(connection, Transaction::markedForRollback).giving(Tracked.UNKNOWN));
@@ -100,7 +112,13 @@ record ConnectionCalls(Interpreter run) {
                             connection,
                             Optional.of(Transaction.begin(!call.name().equals("begin"))));
         } else if (StatementApis.undoesPart(call.name(), call.arguments().size())) {
-            return state.updateAll(Transaction::partlyUndone);
+            return call.arguments().stream()
+                    .map(Tracked::object)
+                    .filter(Savepoint.class::isInstance)
+                    .map(Savepoint.class::cast)
+                    .findFirst()
+                    .flatMap(mark -> backTo(mark.held(), mark.connection(), call.position(), state))
+                    .orElseGet(() -> state.updateAll(Transaction::partlyUndone));
         }
         Optional<Transaction> next = open.filter(
                         each -> each.manual() && Set.of("commit", "rollback").contains(call.name()))
@@ -116,6 +134,26 @@ record ConnectionCalls(Interpreter run) {
             ended = run.ends.commit(ended, each, fault);
         }
         return ended.with(connection, next);
+    }
+
+    /**
+     * Returns the state after a rollback to a savepoint that follows all claim checks, if the user assumes that their
+     * locks remain.
+     */
+    Optional<State> backTo(Set<ClaimId> held, ConnectionId connection, Position at, State state) {
+        return state.on(connection)
+                .filter(
+                        open -> !held.isEmpty()
+                                && held.containsAll(open.held())
+                                && !open.rollbackOnly()
+                                && run.model
+                                        .assumptions()
+                                        .grant(
+                                                Premise.SAME_TRANSACTION,
+                                                at.member(),
+                                                at.span(),
+                                                "a failure undoes only the work after the savepoint, and never the whole transaction"))
+                .map(open -> state.with(connection, Optional.of(open.check(held))));
     }
 
     /** Closes a resource. Some pools and drivers commit what is left on a connection. */

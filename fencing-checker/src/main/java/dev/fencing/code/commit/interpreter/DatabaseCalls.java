@@ -1,8 +1,10 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.claimcheck.CheckResults;
 import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.spring.Wiring;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.Closure;
 import dev.fencing.code.commit.state.ConnectionId;
@@ -53,7 +55,19 @@ record DatabaseCalls(Interpreter run) {
         if (!sites.isEmpty() && run.tracker.stores().isPresent()) {
             return run.tracker.stores().get().reached(frame, change, sites, operands, state);
         }
-        ConnectionId context = entity.handle().context().or(ConnectionId.THREAD);
+        ConnectionId loader = entity.handle().context().or(ConnectionId.THREAD);
+        ConnectionId context = !sites.isEmpty()
+                        && state.on(loader).isEmpty()
+                        && state.on(frame.scope().context()).isPresent()
+                        && run.model
+                                .assumptions()
+                                .grant(
+                                        Premise.FRESH_ENTITY,
+                                        frame.member(),
+                                        change.span(),
+                                        "the changed object is a copy, or an entity of this transaction, so that no other one writes it")
+                ? frame.scope().context()
+                : loader;
         return sites.isEmpty()
                 ? state
                 : run.hooks.sites.execute(
@@ -71,8 +85,7 @@ record DatabaseCalls(Interpreter run) {
     /** Runs a statement that a library's method is given. */
     List<State.Result> direct(Invocation call, State entry) {
         Frame frame = call.frame();
-        ConnectionId connection = connection(
-                call, run.model.spring().wiring().joinsThread(frame.member(), call.call(), run.trustsWiring));
+        ConnectionId connection = connection(call, joinsThread(call, entry));
         List<ExecutedSql.Sql> sql =
                 run.model.sql().of(frame.body(), call.call(), frame.call().callers());
         Optional<Closure> callback = call.closures().findFirst();
@@ -134,8 +147,7 @@ record DatabaseCalls(Interpreter run) {
                 invocation.receiver(),
                 invocation.arguments(),
                 ClaimId.union(own, invocation.sites()));
-        boolean joins = run.model.sql().declared().joinsThread(method)
-                && run.model.spring().wiring().joinsThread(frame.member(), call.call(), run.trustsWiring);
+        boolean joins = run.model.sql().declared().joinsThread(method) && joinsThread(call, entry);
         ConnectionId connection = connection(call, joins);
         List<ExecutedSql.Sql> sql = run.model.sql().declared().of(method);
         State state = run.detached.escape(frame, call.arguments(), entry);
@@ -149,6 +161,22 @@ record DatabaseCalls(Interpreter run) {
                 state,
                 (after, found) -> new CheckResults(run.model)
                         .ofDeclared(method, sql.get(0).role(), found, after));
+    }
+
+    private boolean joinsThread(Invocation call, State state) {
+        Wiring wiring = run.model.spring().wiring();
+        Member member = call.frame().member();
+        return wiring.joinsThread(member, call.call(), run.trustsWiring)
+                || (state.isInTransaction()
+                        && run.model.assumptions().covers(Premise.SAME_TRANSACTION, member)
+                        && wiring.hasUntracedPool(member, call.call())
+                        && run.model
+                                .assumptions()
+                                .grant(
+                                        Premise.SAME_TRANSACTION,
+                                        member,
+                                        call.span(),
+                                        "this statement uses the DataSource of the transaction"));
     }
 
     private static ConnectionId connection(Invocation call, boolean joinsThread) {
@@ -205,7 +233,9 @@ record DatabaseCalls(Interpreter run) {
                 sites,
                 value,
                 roles);
-        State state = commits.apply(run.hooks.sites.execute(execution, commits.apply(entry)));
+        State state = !sites.isEmpty() && !roles.isEmpty() && roles.stream().allMatch(StatementRole::isAssumedCheck)
+                ? withinCheck(execution, run.checks.of(call, connection, sql, entry), entry)
+                : commits.apply(run.hooks.sites.execute(execution, commits.apply(entry)));
         // After a deadlock, MySQL has rolled back and released the locks, and takes further statements.
         run.failures.ofLibrary(call, state, state.updateAll(Transaction::restarted));
         Set<ClaimId> claims = run.checks.of(call, connection, sql, state);
@@ -237,6 +267,28 @@ record DatabaseCalls(Interpreter run) {
                                 .missed(connection, claims, each)
                                 .giving(result.is(each.value().constant())))));
         return results;
+    }
+
+    /**
+     * The writes in a statement that is assumed to be a check happen only if it succeeds, as in a transaction of their
+     * own.
+     */
+    private State withinCheck(SiteExecution writes, Set<ClaimId> claims, State before) {
+        ConnectionId own = ConnectionId.ofTransaction(run.stack.place(writes.frame(), writes.at()));
+        State held = run.checks.hold(own, claims, before.with(own, Optional.of(Transaction.begin(false))));
+        return run.ends.commit(
+                run.hooks.sites.execute(
+                        new SiteExecution(
+                                writes.frame(),
+                                writes.root(),
+                                writes.at(),
+                                own,
+                                writes.sites(),
+                                writes.values(),
+                                writes.roles()),
+                        held),
+                own,
+                Gap.NO_CHECK);
     }
 
     private List<State.Result> answered(Sent statement, Set<ClaimId> checked, State.Result result) {

@@ -1,7 +1,10 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.resolve.Member;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * A question that the {@link Interpreter} answers in one run. It says which callees matter to it. To learn what happens
@@ -15,5 +18,10 @@ public interface Goal {
     /** Whether a method matters on one path, although it has no such code. */
     default boolean needs(Member callee, State state) {
         return false;
+    }
+
+    /** Returns the set that collects what the user's assumptions grant to its run. By default, they grant nothing. */
+    default Optional<Set<Doubt>> assumed() {
+        return Optional.empty();
     }
 }

@@ -219,7 +219,12 @@ final class Interpreter {
                         : value.claims().stream().anyMatch(ClaimId::many);
             case MANY -> value.claims().stream().noneMatch(ClaimId::many);
         };
-        return isNew ? fresh(frame, at, count == ClaimTypes.Count.MANY, result) : result;
+        if (!isNew) {
+            return result;
+        }
+        State.Result own = fresh(frame, at, count == ClaimTypes.Count.MANY, result);
+        boolean isParameter = frame.context() == 0;
+        return !isParameter && value.claims().stream().allMatch(keys::isLookedUp) ? keys.lookedUp(own) : own;
     }
 
     State.Result fresh(Frame frame, Span at, boolean many, State.Result result) {

@@ -116,7 +116,11 @@ record LibraryCalls(Interpreter run) {
         // What is looked up by one claim, as in a map, may be another one.
         boolean mayBeOther =
                 count == ClaimTypes.Count.ONE && !creates && receiver.claim().isEmpty() && exact;
-        return mayBeOther ? run.fresh(frame, call.span(), false, result) : run.typed(frame, call.span(), type, result);
+        if (!mayBeOther) {
+            return run.typed(frame, call.span(), type, result);
+        }
+        State.Result found = run.fresh(frame, call.span(), false, result);
+        return receiver.claims().stream().allMatch(run.keys::isLookedUp) ? run.keys.lookedUp(found) : found;
     }
 
     /** Whether a static method returns its argument in another form, as {@code Long.valueOf(id)} does. */

@@ -32,7 +32,10 @@ public final class Prover {
     /** Runs a method with unknown arguments, and returns whether that finished within its budget. */
     public boolean run(Goal goal, Member member, Passage proxied) {
         Hooks hooks = new Hooks(goal, listed);
-        boolean isComplete = new Budget().attempt(() -> new Interpreter(this, goal, hooks, member).run(proxied));
+        boolean isComplete = model.assumptions()
+                .during(
+                        goal.assumed(),
+                        () -> new Budget().attempt(() -> new Interpreter(this, goal, hooks, member).run(proxied)));
         if (!isComplete) {
             hooks.sites.giveUp(member.method().span(), Gap.TOO_LONG);
         }

@@ -140,6 +140,10 @@ record SourceCalls(Interpreter run) {
                     arguments.stream().map(each -> each.asEpoch(false)).toList(),
                     entry);
         }
+        AssumedCalls assumed = new AssumedCalls(run);
+        if (assumed.areListenersInPlace(invocation, entry)) {
+            return assumed.listeners(invocation, entry);
+        }
         State state = indirect(invocation, run.detached.escape(frame, List.of(receiver), entry));
         List<Member> targets = run.model.targets(frame.body(), call);
         Invocation plain = invocation.in(frame, receiver.closure().isPresent() ? receiver.holding(null) : receiver);
@@ -195,7 +199,12 @@ record SourceCalls(Interpreter run) {
                 && (!run.callees.isFollowed(invocation, target, state) || target.isCompiled() || !target.hasBody())) {
             return opaque(invocation, target, state);
         }
-        Passage proxied = run.model.spring().passage(frame.member(), invocation.call(), target);
+        Passage known = run.model.spring().passage(frame.member(), invocation.call(), target);
+        Passage proxied = known == Passage.UNKNOWN
+                        && !state.isInTransaction()
+                        && new AssumedCalls(run).passesProxy(invocation, target)
+                ? Passage.ALWAYS
+                : known;
         return run.boundaries.enter(
                 frame,
                 target,
@@ -220,7 +229,7 @@ record SourceCalls(Interpreter run) {
         return opaque(invocation, target, state);
     }
 
-    private List<State.Result> body(Invocation invocation, Member target, State entry) {
+    List<State.Result> body(Invocation invocation, Member target, State entry) {
         Frame frame = invocation.frame();
         Expression.Call call = invocation.call();
         if (!target.hasBody() || target.isCompiled()) {

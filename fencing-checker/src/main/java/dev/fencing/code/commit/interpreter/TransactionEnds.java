@@ -40,6 +40,7 @@ record TransactionEnds(Interpreter run) {
         state.on(connection)
                 .filter(each -> !each.rollbackOnly())
                 .ifPresent(each -> each.unchecked()
+                        .filter(write -> !run.checks.assumed().isOfHeldJob(write, each))
                         .forEach(write -> run.hooks.gaps.fail(write.site(), fault(each, write, fault.get()))));
         state.on(connection).filter(each -> !each.rollbackOnly()).ifPresent(run.tracker.rows()::commit);
         return state.on(connection).filter(Transaction::rollbackOnly).isPresent()

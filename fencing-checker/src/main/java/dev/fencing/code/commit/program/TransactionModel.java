@@ -1,6 +1,7 @@
 package dev.fencing.code.commit.program;
 
 import dev.fencing.budget.Worklist;
+import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
@@ -13,12 +14,14 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeParameter;
 import dev.fencing.code.types.Exceptions;
@@ -26,6 +29,7 @@ import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.TableName;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +126,29 @@ public final class TransactionModel {
 
     public ProgramIndex module() {
         return graph.module();
+    }
+
+    public Assumptions assumptions() {
+        return Assumptions.of(module());
+    }
+
+    /**
+     * Returns the value at a position. That of a binding may only end with the value, or with the call that binds it.
+     */
+    public Optional<Mention> expressionAt(SourceFile file, Span at) {
+        return graph.positions(file)
+                .innermost(at)
+                .flatMap(member -> graph.body(member).syntax().expressions().stream()
+                        .filter(each -> each.span().end() == at.end())
+                        .min(Comparator.comparingInt(
+                                each -> Math.abs(each.span().start() - at.start())))
+                        .map(each -> each instanceof Expression.Call call
+                                        && call.arguments().size() > 1
+                                        && graph.body(member).operations(call).stream()
+                                                .anyMatch(Operation.Binds.class::isInstance)
+                                ? call.arguments().get(1)
+                                : each)
+                        .map(each -> new Mention(member, each)));
     }
 
     public Callee callee(Member member) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.rows;
 
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.state.ClaimId;
@@ -115,7 +116,7 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
         results.stream()
                 .flatMap(each -> fault(method, type, each).stream())
                 .findFirst()
-                .or(() -> Optional.of(RowGaps.OTHER_EPOCH).filter(any -> !isTraced))
+                .or(() -> Optional.of(RowGaps.OTHER_EPOCH).filter(any -> !isTraced && !isAssumed(method)))
                 .ifPresent(listener::failClaim);
         return results.stream()
                 .map(each ->
@@ -153,7 +154,18 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                         ? value.claims().isEmpty() || value.claims().stream().allMatch(ClaimId::many)
                         : run.model.sql().mayLeadToJob(type));
         return Optional.of(RowGaps.OTHER_EPOCH)
-                .filter(any -> !hasEpoch || !stored.containsAll(epochs) || value.has(new Faulty(RowGaps.OTHER_EPOCH)));
+                .filter(any -> !stored.containsAll(epochs)
+                        || ((!hasEpoch || value.has(new Faulty(RowGaps.OTHER_EPOCH))) && !isAssumed(method)));
+    }
+
+    private boolean isAssumed(Member method) {
+        return run.model
+                .assumptions()
+                .grant(
+                        Premise.SAME_JOB,
+                        method,
+                        method.method().span(),
+                        "the result has the epoch or ticket that the method has stored, and none if it has claimed nothing");
     }
 
     private static Optional<Mark.Claimed> claimed(int row, State state) {

@@ -8,6 +8,7 @@ import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.LockedRow;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.table.RowLock;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ public final class EpochComparisons {
             Frame frame, Expression test, int row, Tracked epoch, boolean isByValue, boolean mayBeNull, State state) {
         RowSource source = run.rows.source(row);
         Position at = new Position(frame.member(), test.span());
-        Set<ClaimId> claims = source.keys() > 0
+        Set<ClaimId> proved = source.keys() > 0
                         && run.hooks
                                 .judge()
                                 .judgesEpoch(
@@ -63,6 +64,9 @@ public final class EpochComparisons {
                                         epoch)
                 ? run.checks.ofRow(source.table(), run.rows.key(row, state), epoch)
                 : Set.of();
+        Set<ClaimId> claims = proved.isEmpty() && source.keys() > 0
+                ? run.checks.assumed().ofComparison(run.rows.key(row, state), epoch, new Mention(frame.member(), test))
+                : proved;
         Optional<Gap> flaw = state.row(row)
                 .map(LockedRow::stale)
                 .orElse(Optional.of(Gap.LOCK_LOST))

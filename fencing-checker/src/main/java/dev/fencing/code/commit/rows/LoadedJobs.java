@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.rows;
 
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.RowGaps;
@@ -10,6 +11,7 @@ import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.state.LockedRow;
 import dev.fencing.code.commit.state.Mark;
+import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.library.EntityLocking;
@@ -22,6 +24,7 @@ import dev.fencing.table.TableName;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -137,7 +140,7 @@ public final class LoadedJobs {
      * Returns why a query may give an old entity. If it {@code isChecked}, the database has compared the epoch, and
      * only the flush can do harm.
      */
-    Optional<Gap> before(ConnectionId context, boolean isChecked, State state) {
+    Optional<Gap> before(Position lock, ConnectionId context, boolean isChecked, State state) {
         boolean joins = context.equals(ConnectionId.THREAD);
         boolean shares = joins || run.model.jobLoads().mayBeInRequest(run.stack.first());
         boolean hasFailed = state.on(context).filter(Transaction::failed).isPresent();
@@ -145,18 +148,41 @@ public final class LoadedJobs {
                 how -> shares && state.marks().contains(new Mark.Loaded(SHARED, how));
         Predicate<Mark.Loaded.How> byThisTransaction = how ->
                 state.marks().contains(new Mark.Loaded(context, how)) && (how != Mark.Loaded.How.LOCKED || hasFailed);
+        // A load in a caller's transaction is judged when the proof is tried from that caller.
+        BooleanSupplier isKnown = () -> Stream.of(Mark.Loaded.How.values())
+                        .filter(how -> how != Mark.Loaded.How.POSSIBLY)
+                        .anyMatch(byThisTransaction)
+                || (joins
+                        && run.model.mayBeInTransaction(run.stack.first())
+                        && (byEarlierTransaction.test(Mark.Loaded.How.ITSELF)
+                                || run.model
+                                        .jobLoads()
+                                        .before(run.stack.first(), true, isChecked)
+                                        .isPresent()));
         return Stream.of(Mark.Loaded.How.values())
                 .filter(how -> !isChecked || how == Mark.Loaded.How.ITSELF)
                 .filter(byEarlierTransaction.or(byThisTransaction))
                 .findFirst()
                 .map(places::get)
                 .or(() -> run.model.jobLoads().before(run.stack.first(), joins, isChecked))
+                .filter(load -> isKnown.getAsBoolean()
+                        || !run.model
+                                .assumptions()
+                                .grant(
+                                        Premise.FRESH_ENTITY,
+                                        lock.member(),
+                                        lock.span(),
+                                        "this job is not in the persistence context yet, although the code at "
+                                                + load.describe() + " may have loaded it"))
                 .map(RowGaps::loadedBefore);
     }
 
     /** Returns the state after a statement has changed rows of a claim table, which refreshes no object. */
     State outdated(Sent statement, TableName table, State before) {
         Invocation call = statement.call();
+        if (isAssumedForOtherRows(statement, table, before)) {
+            return before;
+        }
         State state = before;
         for (int row : before.rows()) {
             if (run.model.sql().tableOf(run.rows.source(row).table()).equals(table)) {
@@ -168,6 +194,32 @@ public final class LoadedJobs {
         return state.marks().contains(new Mark.Loaded(call.frame().scope().context(), Mark.Loaded.How.LOCKED))
                 ? add(call.frame(), call.span(), Mark.Loaded.How.ITSELF, state)
                 : state;
+    }
+
+    private boolean isAssumedForOtherRows(Sent statement, TableName table, State state) {
+        Invocation call = statement.call();
+        return run.model.assumptions().mayCover(Premise.FRESH_ENTITY)
+                && state.rows().stream()
+                        .map(run.rows::source)
+                        .anyMatch(each -> each.isManaged()
+                                && run.model.sql().tableOf(each.table()).equals(table))
+                && statement.texts().stream()
+                        .noneMatch(text -> text.role().check().isPresent()
+                                || text.role().rowWrite().stream()
+                                        .map(write -> statement.values(text, write.key(), state))
+                                        .anyMatch(key ->
+                                                key.stream().anyMatch(each -> each.object() instanceof RowValue.OfRow)
+                                                        || run.rows
+                                                                .withKey(table, key, statement.connection(), state)
+                                                                .findAny()
+                                                                .isPresent()))
+                && run.model
+                        .assumptions()
+                        .grant(
+                                Premise.FRESH_ENTITY,
+                                call.frame().member(),
+                                call.span(),
+                                "this statement changes no job that the transaction has loaded");
     }
 
     /** Returns the state after a call of a library, which may flush or clear the context. */

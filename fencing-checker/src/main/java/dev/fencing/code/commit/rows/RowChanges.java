@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.rows;
 
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
@@ -257,11 +258,23 @@ public record RowChanges(RowTracker run) {
         }
         State state = run.tests.usedOtherwise(call.operands(), before);
         for (Tracked each : changed) {
-            if (RowValue.isEntity(each) && each.object() instanceof RowValue.OfRow own) {
+            if (RowValue.isEntity(each) && each.object() instanceof RowValue.OfRow own && !isAssumedUnchanged(call)) {
                 state = state.withRow(own.row(), row -> row.spoiled(RowGaps.handedOver(call.position())));
             }
         }
         return state;
+    }
+
+    private boolean isAssumedUnchanged(Invocation call) {
+        return !Containers.isContainer(call.owner())
+                && ManagedEntities.copiesInto(call.owner(), call.name()).isEmpty()
+                && run.model
+                        .assumptions()
+                        .grant(
+                                Premise.FRESH_ENTITY,
+                                call.frame().member(),
+                                call.span(),
+                                "this call leaves the locked job as it is");
     }
 
     /** Whether a call is taken to leave the entities among its arguments as they are. */

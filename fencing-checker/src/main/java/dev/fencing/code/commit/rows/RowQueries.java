@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.rows;
 
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.RowGaps;
@@ -245,7 +246,7 @@ public final class RowQueries {
                 ? Optional.empty()
                 : statement.connection().equals(call.frame().scope().context())
                         ? run.loaded
-                                .before(statement.connection(), !source.isCurrent(), result.state())
+                                .before(call.position(), statement.connection(), !source.isCurrent(), result.state())
                                 .or(() -> extendedContext(call))
                         : Optional.of(Gap.OTHER_CONNECTION);
         State state = run.rows.lock(
@@ -278,13 +279,30 @@ public final class RowQueries {
     private Optional<RowMapping> entityOf(Sent statement, ClaimTable table) {
         Entities entities = Entities.of(run.model.module());
         return Stream.concat(entities.of(statement.call().type().content().name()).stream(), entities.all().stream())
-                .filter(each -> each.tracked()
-                        && run.model
+                .filter(each -> run.model
                                 .sql()
                                 .jobTableOf(each.className())
-                                .equals(Optional.of(run.model.sql().tableOf(table))))
+                                .equals(Optional.of(run.model.sql().tableOf(table)))
+                        && (each.tracked() || isAssumedSaved(statement.call(), each)))
                 .findFirst()
                 .map(each -> RowMapping.ofEntity(run.model, table, each));
+    }
+
+    /**
+     * Without dirty checking, only a save makes a statement of the changes. The save is still checked like that of any
+     * entity.
+     */
+    private boolean isAssumedSaved(Invocation query, Entities.Entity job) {
+        return query.type().content().name().equals(job.className())
+                && run.model.jobLoads().isOfJpa(query.body(), query.call())
+                && run.stores.isPresent()
+                && run.model
+                        .assumptions()
+                        .grant(
+                                Premise.SAVES_LOCKED_JOB,
+                                query.frame().member(),
+                                query.span(),
+                                "the job that is locked here is saved after its last change, with all of its columns");
     }
 
     private static String condition(RowRead read, RowMapping mapping, List<Tracked> values) {

@@ -258,6 +258,44 @@ public final class Wiring {
                         .anyMatch(each -> PoolTracer.of(graph).origins(each).isEmpty()));
     }
 
+    /**
+     * Whether the sources show no manager on another pool or of an unfit kind, so that an untraced one may be assumed
+     * to be right.
+     */
+    public boolean mayHaveOnlyOwnManagers() {
+        return ask(
+                "only own managers",
+                "",
+                () -> !isPoolReplaced()
+                        && SpringTransactions.MANAGER_SETTINGS.stream().noneMatch(this::mentions)
+                        && beans.stream()
+                                .filter(each -> SpringTransactions.isManager(module.resultOf(each)))
+                                .flatMap(graph::results)
+                                .allMatch(each -> isOwnPool(each.member(), each.at())));
+    }
+
+    /** The same for a template. */
+    public boolean mayBeOwnTemplate(Member member, Expression template) {
+        TemplateSettings.Settings settings = templates.of(member, template);
+        return !settings.isReadOnly()
+                && mayHaveOnlyOwnManagers()
+                && settings.managers().stream().allMatch(each -> isOwnPool(each.member(), each.at()));
+    }
+
+    /** Whether a statement gets its pool from a named bean that the sources do not declare. */
+    public boolean hasUntracedPool(Member member, Expression.Call call) {
+        return joinsThread(member, call, true)
+                && !isPoolReplaced()
+                && PoolTracer.of(graph)
+                        .otherPool(member, call)
+                        .filter(name -> !name.isEmpty()
+                                && beans.stream()
+                                        .noneMatch(each ->
+                                                Components.namesOf(module, each).contains(name)
+                                                        || DataSources.isPool(module.resultOf(each))))
+                        .isPresent();
+    }
+
     private boolean isCreatedOnOwnPool(Mention manager) {
         return isOwnPool(manager.member(), manager.at())
                 && graph.body(manager.member()).syntax().sources().ends(manager.at()).stream()

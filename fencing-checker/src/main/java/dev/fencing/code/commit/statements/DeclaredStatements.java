@@ -112,7 +112,7 @@ public final class DeclaredStatements {
         }
         return texts.stream()
                 .map(each -> {
-                    StatementRole written = sql.role(each.text(), each.use(), isLocked);
+                    StatementRole written = sql.roleIn(method, each.text(), each.use(), isLocked);
                     StatementRole role = isLocked && each.use().language() == Language.ENTITIES
                             ? new LateLocks(graph).inMethod(written, method)
                             : written;
@@ -126,7 +126,8 @@ public final class DeclaredStatements {
                             (parameter, call, state) -> each.use()
                                     .bound(parameter.name(), parameter.ordinal(), Placeholders.in(each.text()))
                                     .flatMap(bound -> argument(method, parameter, bound, call)),
-                            role.output().hasRows() && isMapped(method));
+                            role.output().hasRows() && isMapped(method),
+                            ExecutedSql.epochAt(role, each.use(), each.text()));
                 })
                 .toList();
     }

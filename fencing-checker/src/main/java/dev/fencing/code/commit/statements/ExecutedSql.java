@@ -1,6 +1,8 @@
 package dev.fencing.code.commit.statements;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.assumptions.Assumptions;
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.DeclaredSql;
@@ -32,6 +34,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.proof.fence.PossibleCheck;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.rule.parse.Commits;
@@ -65,11 +68,23 @@ import java.util.stream.Stream;
  */
 public final class ExecutedSql {
 
-    /** One possible text of a statement. */
-    public record Sql(StatementRole role, Operation.Outcome outcome, Operands bound, boolean isMapperQuery) {
+    /**
+     * One possible text of a statement. {@code epochAt} is the expression or parameter that gives a check its epoch.
+     */
+    public record Sql(
+            StatementRole role,
+            Operation.Outcome outcome,
+            Operands bound,
+            boolean isMapperQuery,
+            Optional<Span> epochAt) {
 
         Sql(StatementRole role) {
-            this(role, Operation.Outcome.NOTHING, (parameter, call, state) -> Optional.empty(), false);
+            this(
+                    role,
+                    Operation.Outcome.NOTHING,
+                    (parameter, call, state) -> Optional.empty(),
+                    false,
+                    Optional.empty());
         }
     }
 
@@ -264,7 +279,8 @@ public final class ExecutedSql {
                             Operation.Outcome.NOTHING,
                             (parameter, given, state) ->
                                     Optional.of(new Bound(given.arguments().get(1), List.of())),
-                            false);
+                            false,
+                            Optional.empty());
                 }));
     }
 
@@ -340,7 +356,7 @@ public final class ExecutedSql {
             Set<Span> operands) {
         StatementRole role = new LateLocks(graph)
                 .inCall(
-                        role(text, execution.use(), lock.isPresent()),
+                        roleIn(body.types().member(), text, execution.use(), lock.isPresent()),
                         lock.filter(any -> execution.use().language() == Language.ENTITIES));
         Map<StatementRole.Bind, Operands> all = new HashMap<>();
         for (StatementRole.Bind parameter : role.binds()) {
@@ -355,7 +371,8 @@ public final class ExecutedSql {
                 execution.outcome(),
                 (parameter, call, state) ->
                         Optional.ofNullable(all.get(parameter)).flatMap(each -> each.of(parameter, call, state)),
-                false);
+                false,
+                epochAt(role, execution.use(), text));
     }
 
     private Optional<Operands> ofArgument(ClaimValues values, SqlUse use, SqlUse.Bound bound, Set<Span> operands) {
@@ -421,7 +438,42 @@ public final class ExecutedSql {
         return new Bound(value.asEpoch(value.epoch() || bound.source() instanceof Bindings.Source.Claim), properties);
     }
 
-    StatementRole role(ParsedSql text, SqlUse use, boolean isLocked) {
+    static Optional<Span> epochAt(StatementRole role, SqlUse use, ParsedSql text) {
+        return role.check()
+                .map(StatementRole.Check::epoch)
+                .filter(role.binds()::contains)
+                .flatMap(each -> use.bound(each.name(), each.ordinal(), Placeholders.in(text)))
+                .map(SqlUse.Bound::at);
+    }
+
+    /** Whether the user assumes a check in the statement of a call, or of a method that a library implements. */
+    public boolean isAssumedCheck(Member member, Span call) {
+        if (!Assumptions.of(module).covers(Premise.SQL_CHECKS_CLAIM, member)) {
+            return false;
+        }
+        List<Sql> texts =
+                member.hasBody() ? body(member).executed().getOrDefault(call, List.of()) : declared.of(member);
+        return !texts.isEmpty() && texts.stream().allMatch(each -> each.role().isAssumedCheck());
+    }
+
+    StatementRole roleIn(Member member, ParsedSql text, SqlUse use, boolean isLocked) {
+        StatementRole role = role(text, use, isLocked);
+        boolean isKnown = role.rowWrite().filter(StatementRole.RowWrite::grants).isPresent()
+                || role.checkedTable().isPresent();
+        return role.check().isPresent()
+                        || !role.locksClaims()
+                        || isKnown
+                        || !Assumptions.of(module).covers(Premise.SQL_CHECKS_CLAIM, member)
+                ? role
+                : PossibleCheck.of(
+                                text.tokens(),
+                                text.writes(),
+                                use.language() == Language.ENTITIES ? entities : declarations)
+                        .map(each -> role.assuming(each, text.tokens()))
+                        .orElse(role);
+    }
+
+    private StatementRole role(ParsedSql text, SqlUse use, boolean isLocked) {
         boolean namesEntities = use.language() == Language.ENTITIES;
         StatementRole role = StatementRole.of(text, namesEntities ? entities : declarations, isLocked && namesEntities);
         boolean isOfClaims = role.check().isPresent()

@@ -1,4 +1,4 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.code.results;
 
 import dev.fencing.code.cfg.Edge;
 import dev.fencing.code.cfg.Instruction;
@@ -14,11 +14,12 @@ import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The local variables and the call that are known to be {@code null}, {@code true} or {@code false} at a point of a
- * method. They decide the test with which a caller stops after a helper has given up its job.
+ * The local variables and the call that are known to be {@code null}, {@code true}, {@code false} or a count of 0 at a
+ * point of a method. They decide the test with which a caller stops after a helper has given up its job.
  *
  * @param values the literals, by the position of the call or of the variable's declaration
  */
@@ -123,6 +124,11 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
                     .filter(each -> !each.equals("null"))
                     .map(each -> String.valueOf(each.equals("false")));
         }
+        if (value instanceof Expression.Operation test
+                && test.operands().size() == 2
+                && test.operands().stream().anyMatch(this::isZero)) {
+            return ofCount(test);
+        }
         if (value instanceof Expression.Operation test && isComparison(test)) {
             return of(test.operands().get(0))
                     .flatMap(left -> of(test.operands().get(1)).map(left::equals))
@@ -134,6 +140,34 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
                 .or(() -> value instanceof Expression.Call
                         ? Optional.ofNullable(values.get(value.span()))
                         : variable(value).map(each -> values.get(each.span())));
+    }
+
+    private boolean isZero(Expression count) {
+        return !(count instanceof Expression.Operation) && of(count).equals(Optional.of("0"));
+    }
+
+    /** Evaluates the comparison of a count of 0 with the literal 0 or 1. */
+    private Optional<String> ofCount(Expression.Operation test) {
+        String sides = test.operands().stream()
+                .map(each -> isZero(each) || Trees.isLiteral(each, "0") ? "0" : Trees.isLiteral(each, "1") ? "1" : "?")
+                .collect(Collectors.joining());
+        int order = Character.compare(sides.charAt(0), sides.charAt(1));
+        return Optional.ofNullable(Map.of(
+                                "==",
+                                order == 0,
+                                "!=",
+                                order != 0,
+                                "<",
+                                order < 0,
+                                "<=",
+                                order <= 0,
+                                ">",
+                                order > 0,
+                                ">=",
+                                order >= 0)
+                        .get(test.operator()))
+                .filter(any -> !sides.contains("?"))
+                .map(String::valueOf);
     }
 
     private static boolean isComparison(Expression.Operation test) {

@@ -1,4 +1,4 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.code.results;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.ControlFlowGraph;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param isOverJobs whether each iteration of a loop is another job
  * @param mayThrow whether a statement may lead to the handlers around it
  */
-record FollowingCode(
+public record FollowingCode(
         BodySyntax syntax, Expression call, Predicate<Statement.Loop> isOverJobs, Predicate<Statement> mayThrow) {
 
     /**
@@ -34,11 +34,11 @@ record FollowingCode(
      * @param mayReturn whether the code may end otherwise than with an exception
      * @param result the literal that the code then returns, if it is always the same
      */
-    record Found(List<Statement> statements, boolean mayReturn, Optional<String> result) {}
+    public record Found(List<Statement> statements, boolean mayReturn, Optional<String> result) {}
 
     private record Step(Node to, KnownLiterals known) {}
 
-    Found in(Statement body, boolean callMayReturn, boolean callMayThrow, Optional<String> callResult) {
+    public Found in(Statement body, boolean callMayReturn, boolean callMayThrow, Optional<String> callResult) {
         List<Node> nodes = ControlFlowGraph.of(body).nodes();
         Deque<Step> pending = new ArrayDeque<>();
         Set<Optional<String>> results = new HashSet<>();
@@ -115,7 +115,7 @@ record FollowingCode(
     }
 
     /** Whether an expression is evaluated after a call, in the same statement or condition. */
-    static boolean completesStatement(Statement body, Expression call, Expression other) {
+    public static boolean completesStatement(Statement body, Expression call, Expression other) {
         return other.span().end() >= call.span().end()
                 && Trees.find(body, Expression.class)
                         .anyMatch(outer -> outer.span().contains(call.span())

@@ -1,0 +1,126 @@
+package dev.fencing.code.assumptions;
+
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Rule;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the analyses whether the user has assumed a premise, and records which verdicts depend on it.
+ *
+ * <p>An analysis may ask only about what it does not know, and never about a fault that it has found. After a failed
+ * build, a <em>trial</em> checks the program again with every premise granted. Its results only explain the errors, and
+ * decide nothing.
+ */
+public final class Assumptions {
+
+    /** Code that would break a rule without some assumptions. */
+    public record Reliance(Rule rule, Member member, Span at, Set<Doubt> doubts) {}
+
+    private final List<Assumption> declared;
+    private final Set<Doubt> granted = new HashSet<>();
+    private final Set<Reliance> reliances = new LinkedHashSet<>();
+    private @Nullable Set<Doubt> ofProof;
+    private boolean isTrial;
+
+    private Assumptions(ProgramIndex module) {
+        this.declared = Assumption.in(module);
+    }
+
+    public static Assumptions of(ProgramIndex module) {
+        return module.shared(Assumptions.class, "", () -> new Assumptions(module));
+    }
+
+    public List<Assumption> declared() {
+        return declared;
+    }
+
+    public Set<Reliance> reliances() {
+        return reliances;
+    }
+
+    /** Grants every premise from now on. No later result for this program may be used as a verdict. */
+    public void beginTrial() {
+        isTrial = true;
+    }
+
+    public boolean isTrial() {
+        return isTrial;
+    }
+
+    /** Whether a premise is assumed anywhere. Ask this before a search that only an assumption needs. */
+    public boolean mayCover(Premise premise) {
+
+        return isTrial || declared.stream().anyMatch(each -> each.premises().contains(premise));
+    }
+
+    public boolean covers(Premise premise, Member member) {
+        return mayCover(premise)
+                && !member.isCompiled()
+                && (isTrial || find(premise, member).isPresent());
+    }
+
+    /** Returns the innermost annotation that states a premise for a member. */
+    public Optional<Assumption> find(Premise premise, Member member) {
+        return declared.stream()
+                .filter(each -> each.covers(premise, member))
+                .max(Comparator.comparingInt(each -> each.scope().start()));
+    }
+
+    public boolean isUsed(Assumption assumption, Premise premise) {
+        return granted.stream()
+                .anyMatch(each -> each.premise() == premise
+                        && find(premise, each.member()).equals(Optional.of(assumption)));
+    }
+
+    /** Runs a proof, and adds to a set what it is granted. Without a set, it is granted nothing. */
+    public boolean during(Optional<Set<Doubt>> assumed, BooleanSupplier proof) {
+        Set<Doubt> outer = ofProof;
+        ofProof = assumed.orElse(null);
+        try {
+            return proof.getAsBoolean();
+        } finally {
+            ofProof = outer;
+        }
+    }
+
+    /** Whether the running proof may go on. */
+    public boolean grant(Premise premise, Member member, Span at, String fact) {
+        return grant(Set.of(new Doubt(premise, member, at, fact)));
+    }
+
+    /** The same for several doubts, which must all be covered. An empty set means that no assumption can help. */
+    public boolean grant(Set<Doubt> doubts) {
+        if (ofProof == null || !use(doubts)) {
+            return false;
+        }
+        ofProof.addAll(doubts);
+        return true;
+    }
+
+    /** Records that some code is accepted because of assumptions. Returns false if there is none, or one is missing. */
+    public boolean settle(Rule rule, Member member, Span at, Set<Doubt> doubts) {
+        boolean isSettled = use(doubts);
+        if (isSettled) {
+            reliances.add(new Reliance(rule, member, at, Set.copyOf(doubts)));
+        }
+        return isSettled;
+    }
+
+    private boolean use(Set<Doubt> doubts) {
+        boolean areCovered =
+                !doubts.isEmpty() && doubts.stream().allMatch(each -> covers(each.premise(), each.member()));
+        if (areCovered) {
+            granted.addAll(doubts);
+        }
+        return areCovered;
+    }
+}

@@ -1,0 +1,5 @@
+/** The premises that the user assumes, and the verdicts that depend on them. */
+@NullMarked
+package dev.fencing.code.assumptions;
+
+import org.jspecify.annotations.NullMarked;

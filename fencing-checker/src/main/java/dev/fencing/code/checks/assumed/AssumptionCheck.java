@@ -1,0 +1,116 @@
+package dev.fencing.code.checks.assumed;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.assumptions.Assumption;
+import dev.fencing.code.assumptions.Assumptions;
+import dev.fencing.code.assumptions.Premise;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Reports invalid and unused assumptions, and marks the writes that depend on the others. All files must have been
+ * checked.
+ */
+public final class AssumptionCheck {
+
+    private final Assumptions assumptions;
+    private final LocalDate today;
+    private final Map<Position, Set<String>> reasons = new HashMap<>();
+
+    public AssumptionCheck(CallGraph graph, LocalDate today) {
+        this.assumptions = Assumptions.of(graph.module());
+        this.today = today;
+        for (Assumptions.Reliance reliance : assumptions.reliances()) {
+            codeOf(reliance, graph)
+                    .forEach(code -> reliance.doubts().stream()
+                            .flatMap(each -> assumptions.find(each.premise(), each.member()).stream())
+                            .forEach(each -> reasons.computeIfAbsent(code, key -> new TreeSet<>())
+                                    .add(each.reason())));
+        }
+    }
+
+    public CheckResult addTo(CheckResult result, SourceFile file) {
+        Stream<Finding> own = assumptions.declared().stream()
+                .filter(each -> each.path().equals(file.path()))
+                .flatMap(each -> problemOf(each).stream())
+                .map(each -> each.in(file));
+        return new CheckResult(
+                Stream.concat(result.findings().stream(), own)
+                        .sorted(Comparator.comparingInt(Finding::start))
+                        .toList(),
+                result.sites().stream().map(this::marked).toList());
+    }
+
+    /**
+     * Returns the call at the accepted code, the expressions that may give it its SQL, and the methods that it runs.
+     */
+    private static Stream<Position> codeOf(Assumptions.Reliance reliance, CallGraph graph) {
+        BodySyntax syntax = graph.body(reliance.member()).syntax();
+        List<Expression.Call> calls = syntax.calls().stream()
+                .filter(call -> call.span().contains(reliance.at())
+                        && call.arguments().stream()
+                                .noneMatch(each ->
+                                        Trees.isFunction(each) && each.span().contains(reliance.at())))
+                .toList();
+        Stream<Span> own = calls.stream()
+                .flatMap(call -> Stream.concat(Stream.of(call), syntax.ingredients(call)))
+                .map(Expression::span);
+        Set<Member> callees = Worklist.closure(
+                calls.stream()
+                        .flatMap(call -> graph.body(reliance.member()).targets(call).stream())
+                        .toList(),
+                next -> Links.of(graph).from(next).stream().map(Links.Link::callee));
+        return Stream.concat(
+                Stream.concat(Stream.of(reliance.at()), own).map(each -> new Position(reliance.member(), each)),
+                callees.stream().map(Position::of));
+    }
+
+    private Optional<Problem> problemOf(Assumption assumption) {
+        List<String> unused = assumption.premises().stream()
+                .filter(each -> !assumptions.isUsed(assumption, each))
+                .map(Premise::name)
+                .toList();
+        return assumption
+                .problem(today)
+                .map(why ->
+                        new Problem(Rule.InvalidAllowance, assumption.at(), Optional.empty(), why, Optional.empty()))
+                .or(() -> Optional.of(new Problem(
+                                Rule.UnusedAllowance,
+                                assumption.at(),
+                                "Unused assumption: this code does not need " + String.join(" or ", unused) + ".",
+                                "Remove what is not needed."))
+                        .filter(any -> !unused.isEmpty()));
+    }
+
+    private WriteSite marked(WriteSite site) {
+        List<String> own = reasons.entrySet().stream()
+                .filter(each -> each.getKey().path().equals(site.path())
+                        && each.getKey().span().contains(new Span(site.start(), site.start())))
+                .flatMap(each -> each.getValue().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return own.isEmpty() || site.status() != WriteSite.Status.FENCED ? site : site.assumed(String.join("; ", own));
+    }
+}

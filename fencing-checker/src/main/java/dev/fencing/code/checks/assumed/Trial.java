@@ -1,0 +1,208 @@
+package dev.fencing.code.checks.assumed;
+
+import dev.fencing.code.assumptions.Assumptions;
+import dev.fencing.code.assumptions.Doubt;
+import dev.fencing.code.assumptions.Premise;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.file.Suppressions;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
+import dev.fencing.rule.allowance.Offer;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToIntBiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Explains errors by a second check in which every premise was granted. An error that has gone there gets the
+ * assumptions on which its code relied. One that has stayed, or has given way to another, gets the step that is still
+ * missing.
+ */
+public final class Trial {
+
+    /** A finding with its new text, and the assumptions that would settle it. Its rule and place are unchanged. */
+    public record Explained(Finding finding, List<Offer> offers) {}
+
+    private static final Set<Rule> OF_PROOFS =
+            Set.of(Rule.UnfencedWrite, Rule.UnfencedClaim, Rule.UnfencedAcknowledgement);
+    private static final Set<Rule> OF_CALLS =
+            Set.of(Rule.EpochNotFromClaim, Rule.FencedResultIgnored, Rule.FencedOutSwallowed);
+
+    private final CallGraph graph;
+    private final Assumptions assumptions;
+    private final ToIntBiFunction<String, Integer> lines;
+    private final Map<Object, Finding> remaining = new LinkedHashMap<>();
+    private final List<Finding> appeared;
+    private final Map<Object, Set<Doubt>> needed = new HashMap<>();
+
+    /**
+     * Compares the findings of the two checks.
+     *
+     * @param lines gives the line of an offset in the analysed text of a file
+     */
+    public Trial(
+            ProgramIndex module, List<Finding> before, List<Finding> after, ToIntBiFunction<String, Integer> lines) {
+        this.graph = CallGraph.of(module);
+        this.assumptions = Assumptions.of(module);
+        this.lines = lines;
+        after.forEach(each -> remaining.putIfAbsent(placeOf(each), each));
+        Set<Object> known = before.stream().map(Trial::placeOf).collect(Collectors.toSet());
+        this.appeared = after.stream()
+                .filter(each -> each.rule().defaultSeverity() == Severity.ERROR && !known.contains(placeOf(each)))
+                .toList();
+        List<Finding> settled = before.stream()
+                .filter(each -> mayExplain(each) && !remaining.containsKey(placeOf(each)))
+                .toList();
+        List<Assumptions.Reliance> hidden = assumptions.reliances().stream()
+                .filter(each ->
+                        OF_CALLS.contains(each.rule()) && before.stream().noneMatch(finding -> isAbout(each, finding)))
+                .toList();
+        settled.forEach(each -> needed.put(placeOf(each), neededBy(each, hidden)));
+        // The others only followed from these, as when a reaper could not rely on an unproved statement.
+        Set<Doubt> all = needed.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        needed.replaceAll((place, own) -> own.isEmpty() ? all : own);
+    }
+
+    /** Whether an assumption can have a part in a finding of this rule. */
+    public static boolean mayExplain(Finding finding) {
+        return OF_PROOFS.contains(finding.rule()) || OF_CALLS.contains(finding.rule());
+    }
+
+    public Explained explain(Finding finding) {
+        Finding same = remaining.get(placeOf(finding));
+        Set<Doubt> doubts = needed.getOrDefault(placeOf(finding), Set.of());
+        if (same != null || !mayExplain(finding)) {
+            boolean hasOtherStep =
+                    same != null && mayExplain(finding) && !finding.message().startsWith(same.message());
+            return new Explained(
+                    same != null && hasOtherStep
+                            ? finding.saying(same.message(), same.remedy().orElse(""))
+                            : finding,
+                    List.of());
+        }
+        for (Finding other : appeared) {
+            if (areRelated(membersOf(finding), membersOf(other))) {
+                String place =
+                        membersOf(other).stream().map(Gap::name).findFirst().orElse(other.path());
+                return new Explained(
+                        finding.saying(
+                                finding.message() + " Even if that is correct, a step is missing in " + place + ": "
+                                        + other.message(),
+                                other.remedy().orElse("")),
+                        List.of());
+            }
+        }
+        List<Offer> offers = doubts.stream()
+                .map(each -> new Offer(
+                        each.premise().name(),
+                        each.member().in().file().path(),
+                        lines.applyAsInt(
+                                each.member().in().file().path(), each.at().start()),
+                        each.fact(),
+                        adviceFor(each.member())))
+                .distinct()
+                .sorted(Comparator.comparing(Offer::path)
+                        .thenComparingInt(Offer::line)
+                        .thenComparing(Offer::fact))
+                .toList();
+        // The usual fix would ask for the comparison that such a statement may already have.
+        boolean isOfSql = doubts.stream().anyMatch(each -> each.premise() == Premise.SQL_CHECKS_CLAIM);
+        return new Explained(
+                isOfSql
+                        ? finding.saying(
+                                finding.message(),
+                                "Compare the key and the epoch with bound parameters, in a plain UPDATE or SELECT … FOR UPDATE.")
+                        : finding,
+                offers);
+    }
+
+    /** {@code hidden} has the calls that the first check did not judge, because it had rejected their statements. */
+    private Set<Doubt> neededBy(Finding finding, List<Assumptions.Reliance> hidden) {
+        List<Member> members = membersOf(finding);
+        return Stream.concat(
+                        assumptions.reliances().stream().filter(each -> isAbout(each, finding)),
+                        hidden.stream()
+                                .filter(each -> OF_PROOFS.contains(finding.rule())
+                                        && areRelated(members, List.of(each.member()))
+                                        && !Suppressions.cover(graph.annotations(each.member()), each.rule())))
+                .flatMap(each -> each.doubts().stream())
+                .filter(each -> assumptions.find(each.premise(), each.member()).isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    /** A finding without a member is in a mapper file, whose methods have no body. */
+    private boolean isAbout(Assumptions.Reliance reliance, Finding finding) {
+        if (reliance.rule() != (finding.rule() == Rule.UnfencedClaim ? Rule.UnfencedAcknowledgement : finding.rule())) {
+            return false;
+        }
+        List<Member> members = membersOf(finding);
+        return members.isEmpty()
+                ? !reliance.member().hasBody()
+                : members.contains(reliance.member())
+                        // A constant's statement is reported at the constant, and judged where it runs.
+                        || members.stream()
+                                .anyMatch(each -> each.field().isPresent()
+                                        && each.in().isSame(reliance.member().in()));
+    }
+
+    private boolean areRelated(List<Member> one, List<Member> other) {
+        Links links = Links.of(graph);
+        return one.isEmpty()
+                || other.isEmpty()
+                || !Collections.disjoint(links.above(one.stream()), links.above(other.stream()));
+    }
+
+    /**
+     * Returns the members with a finding's code or its writes. Names identify them, because Kotlin's findings have been
+     * moved.
+     */
+    private List<Member> membersOf(Finding finding) {
+        return Stream.concat(
+                        Stream.of(finding),
+                        finding.paths().stream()
+                                .flatMap(each -> each.writes().stream())
+                                .map(each -> each.write().at()))
+                .flatMap(at -> at.code().stream()
+                        .flatMap(code -> graph.module().files().stream()
+                                .filter(file -> file.path().equals(at.path()))
+                                .flatMap(file -> graph.members(file).stream())
+                                .filter(each -> CodeSummaries.name(each).equals(code.member()))))
+                .toList();
+    }
+
+    /** The annotation cannot be repeated, so it names every premise that any finding needs in the method. */
+    private String adviceFor(Member member) {
+        List<String> premises = needed.values().stream()
+                .flatMap(Set::stream)
+                .filter(each -> each.member().equals(member))
+                .map(Doubt::premise)
+                .distinct()
+                .sorted()
+                .map(each -> "Premise." + each)
+                .toList();
+        String list = String.join(", ", premises);
+        if (Trees.hasAnnotation(member.method().annotations(), "FencingAssumption")) {
+            return "Then add " + list + " to the @FencingAssumption of " + Gap.name(member) + ".";
+        }
+        String array = member.in().file().isKotlin() ? "[" + list + "]" : premises.size() > 1 ? "{" + list + "}" : list;
+        return "Then annotate " + (member.isConstructor() ? member.in().type().name() : Gap.name(member))
+                + " with @FencingAssumption(premises = " + array + ", reason = \"…\").";
+    }
+
+    private static Object placeOf(Finding finding) {
+        return List.of(finding.rule(), finding.path(), finding.start(), finding.table());
+    }
+}

@@ -1,0 +1,268 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.assumptions.Doubt;
+import dev.fencing.code.assumptions.Premise;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.checks.jobs.EffectCalls;
+import dev.fencing.code.commit.program.ClaimTypes;
+import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.entity.EntityChanges;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.ExternalEffects;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.results.FollowingCode;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.proof.claim.ClaimOutput;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.check.StatementRole;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the user may assume that nothing depends on a rejected statement. That is refused if a write, delete
+ * or send is known to follow it in the same job, or to precede it in the same transaction.
+ *
+ * <pre>{@code
+ * jobs.complete(job);
+ * cache.forget(job);      // unknown, so it may be assumed to do no work
+ * inputs.delete(job);     // sends a DELETE, so the count must be tested
+ * }</pre>
+ */
+public final class KnownWork {
+
+    /** {@code hasClaimed} is set above the method that has claimed the job, where each repetition is another job. */
+    private record Caller(Member member, Expression.Call call, boolean hasClaimed) {}
+
+    private final TransactionModel model;
+    private final OrmAnalysis orm;
+    private final Fixpoint<Member, Boolean> working =
+            new Fixpoint<>(member -> Set.of(workIn(member).findAny().isPresent()));
+
+    public KnownWork(TransactionModel model, OrmAnalysis orm) {
+        this.model = model;
+        this.orm = orm;
+    }
+
+    /**
+     * Whether an assumption settles the dropped count of a call or a mapper's method, or a clause that catches a
+     * rejection.
+     */
+    public boolean isAssumedAbsent(Rule rule, SourceFile file, Span at) {
+        Member member = model.graph().positions(file).innermost(at).orElse(null);
+        if (member == null
+                || !model.sql().hasClaimTables()
+                || !model.assumptions().covers(Premise.NO_FURTHER_WORK, member)) {
+            return false;
+        }
+        Doubt doubt = new Doubt(
+                Premise.NO_FURTHER_WORK,
+                member,
+                at,
+                "a worker that has lost its job writes and sends nothing for it afterwards, also in the callers");
+        return Budget.separately(() -> isAbsent(member, at)).orElse(false)
+                && model.assumptions().settle(rule, member, at, Set.of(doubt));
+    }
+
+    private boolean isAbsent(Member member, Span at) {
+        TypedBody body = model.graph().body(member);
+        Optional<Span> attempt = body.syntax()
+                .nodes(Statement.Try.class)
+                .filter(each ->
+                        each.catches().stream().anyMatch(clause -> clause.span().equals(at)))
+                .map(each -> each.body().span())
+                .findFirst();
+        List<Caller> first = (member.hasBody()
+                        ? body.syntax().calls().stream()
+                                .filter(call -> attempt.map(each -> each.contains(call.span()))
+                                        .orElse(call.span().equals(at)))
+                                .map(call -> new Caller(member, call, false))
+                        : callersOf(member, false))
+                .filter(each -> checks(model.graph().body(each.member()), each.call()))
+                .toList();
+        Worklist<Caller> pending = Worklist.of(first);
+        for (Caller next : pending) {
+            if (hasWorkAround(next, attempt.isPresent() && first.contains(next))) {
+                return false;
+            }
+            outer(next).forEach(pending::add);
+        }
+        return !first.isEmpty() && (attempt.isPresent() || first.stream().noneMatch(this::hasEarlierWorkInside));
+    }
+
+    /**
+     * Returns the call that runs the callback around a call, or else the callers of its method. Nothing waits for a
+     * timer's task.
+     */
+    private Stream<Caller> outer(Caller inner) {
+        TypedBody body = model.graph().body(inner.member());
+        Optional<Expression> closure = body.syntax().enclosingClosure(inner.call());
+        if (closure.isEmpty()) {
+            return callersOf(
+                    inner.member(),
+                    inner.hasClaimed() || claimsIn(body, inner.member().method().span()));
+        }
+        return body.syntax()
+                .withUses(closure.get())
+                .flatMap(each ->
+                        body.syntax().consumer(each).or(() -> body.syntax().calledOn(each)).stream())
+                .filter(runner -> !BackgroundWork.schedules(body.owner(runner), runner.name()))
+                .map(runner -> new Caller(
+                        inner.member(),
+                        runner,
+                        inner.hasClaimed() || claimsIn(body, closure.get().span())));
+    }
+
+    private Stream<Caller> callersOf(Member member, boolean hasClaimed) {
+        return model.links().to(member).stream().map(link -> new Caller(link.caller(), link.call(), hasClaimed));
+    }
+
+    private boolean hasWorkAround(Caller site, boolean onlyThrows) {
+        TypedBody body = model.graph().body(site.member());
+        List<Statement> following = following(site, site.call(), onlyThrows);
+        // If the call runs again for the same job, so does the work inside it.
+        Predicate<Expression> follows =
+                work -> following.stream().anyMatch(each -> each.span().contains(work.span()))
+                        || (!onlyThrows
+                                && !site.call().span().contains(work.span())
+                                && codeAround(site)
+                                        .filter(code -> FollowingCode.completesStatement(code, site.call(), work))
+                                        .isPresent());
+        boolean repeats = body.syntax()
+                .enclosingClosure(site.call())
+                .filter(each -> !isOwnJob(site, each.span()))
+                .flatMap(body.syntax()::consumer)
+                .map(runner -> body.type(body.receiver(runner)))
+                .filter(type -> type.isContainer()
+                        && !ClaimTypes.isOptional(type.name())
+                        && !model.types().holdsClaims(type))
+                .isPresent();
+        return workIn(site.member()).anyMatch(follows) || ((repeats || isInTransaction(site)) && hasEarlierWork(site));
+    }
+
+    private boolean hasEarlierWorkInside(Caller start) {
+        return Worklist.closure(
+                        List.of(start),
+                        next -> model.graph().body(next.member()).targetsWithBody(next.call()).stream()
+                                .map(model.graph()::body)
+                                .flatMap(callee -> callee.syntax().calls().stream()
+                                        .filter(call -> checks(callee, call))
+                                        .map(call -> new Caller(callee.member(), call, false))))
+                .stream()
+                .anyMatch(each -> isInTransaction(each) && hasEarlierWork(each));
+    }
+
+    private boolean isInTransaction(Caller site) {
+        return Worklist.closure(List.of(site), this::outer).stream()
+                .anyMatch(each -> model.mayBeginAround(each.member(), each.call()));
+    }
+
+    private boolean hasEarlierWork(Caller site) {
+        return workIn(site.member())
+                .anyMatch(work -> !site.call().span().contains(work.span())
+                        && following(site, work, false).stream()
+                                .anyMatch(
+                                        each -> each.span().contains(site.call().span())));
+    }
+
+    private List<Statement> following(Caller site, Expression start, boolean onlyThrows) {
+        FollowingCode search = new FollowingCode(
+                model.graph().body(site.member()).syntax(), start, loop -> isOwnJob(site, loop.span()), any -> true);
+        return codeAround(site)
+                .map(code -> search.in(code, !onlyThrows, onlyThrows, Optional.empty())
+                        .statements())
+                .orElse(List.of());
+    }
+
+    private Optional<Statement> codeAround(Caller site) {
+        BodySyntax syntax = model.graph().body(site.member()).syntax();
+        return syntax.enclosingClosure(site.call()).isEmpty()
+                ? site.member().method().body().map(Statement.class::cast)
+                : syntax.function(site.call())
+                        .filter(any -> !syntax.isReference(site.call()))
+                        .flatMap(each -> each instanceof Expression.Lambda lambda
+                                ? Optional.of(lambda.body())
+                                : ((Method) each).body());
+    }
+
+    /** Whether each run of a loop or callback claims a job, or takes the one that the call uses. */
+    private boolean isOwnJob(Caller site, Span code) {
+        TypedBody body = model.graph().body(site.member());
+        return site.hasClaimed()
+                || claimsIn(body, code)
+                || body.syntax()
+                        .ingredients(site.call())
+                        .filter(each -> model.types().holdsClaims(body.type(each)))
+                        .flatMap(each -> body.syntax().variable(each).stream())
+                        .anyMatch(job -> code.contains(job.span())
+                                || body.syntax().sources().assigned(job).stream()
+                                        .anyMatch(each -> code.contains(each.span())));
+    }
+
+    private boolean claimsIn(TypedBody body, Span code) {
+        return body.syntax().calls().stream()
+                .anyMatch(call -> code.contains(call.span())
+                        && body.targets(call).stream().anyMatch(model::claims));
+    }
+
+    private boolean checks(TypedBody body, Expression.Call call) {
+        return body.targets(call).stream().anyMatch(each -> model.has(each, Effect.CHECKS))
+                || rolesOf(body, call).stream().anyMatch(KnownWork::isCheck);
+    }
+
+    private static boolean isCheck(StatementRole role) {
+        return role.check().isPresent() || role.flaw().isPresent();
+    }
+
+    private Stream<Expression> workIn(Member member) {
+        TypedBody body = model.graph().body(member);
+        return Stream.concat(
+                orm.changesIn(member).stream().map(EntityChanges.Site::at),
+                body.syntax().calls().stream().filter(call -> isWork(body, call)));
+    }
+
+    private boolean isWork(TypedBody body, Expression.Call call) {
+        if (body.targets(call).stream().anyMatch(model::claims)) {
+            return false;
+        } else if (model.sql().isStatement(body, call)) {
+            List<StatementRole> roles = rolesOf(body, call);
+            return roles.isEmpty()
+                    ? !StatementApis.onlyReads(call.name())
+                    : roles.stream().anyMatch(each -> !isCheck(each) && each.output() != ClaimOutput.FOUND_ROWS);
+        }
+        return EffectCalls.sends(body, call)
+                || ThreadTransactions.publishesEvent(call.name())
+                || ExternalEffects.changesFile(body.owner(call), call.name())
+                || (model.isEntity(body.owner(call)) && !body.syntax().isUsed(call))
+                || body.targets(call).stream()
+                        .anyMatch(each -> working.get(each).contains(true));
+    }
+
+    private List<StatementRole> rolesOf(TypedBody body, Expression.Call call) {
+        if (!model.sql().isStatement(body, call)) {
+            return List.of();
+        }
+        return body.targets(call).isEmpty()
+                ? model.sql().of(body, call, List.of()).stream()
+                        .map(ExecutedSql.Sql::role)
+                        .toList()
+                : body.targets(call).stream()
+                        .flatMap(each -> model.statementsIn(each).stream())
+                        .toList();
+    }
+}

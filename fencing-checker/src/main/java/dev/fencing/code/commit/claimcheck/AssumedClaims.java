@@ -1,0 +1,114 @@
+package dev.fencing.code.commit.claimcheck;
+
+import dev.fencing.code.assumptions.Premise;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.program.UntracedEpoch;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Identity;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.RowValue;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides which claims a check covers if the user assumes the origin of its values, or the meaning of its SQL.
+ *
+ * <pre>{@code
+ * Job job = queue.take();
+ * jobs.complete(job.id(), job.epoch());     // may be assumed to check the claim of job
+ * jobs.complete(other.id(), job.epoch());   // is known to mix two claims
+ * }</pre>
+ */
+public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
+
+    Set<ClaimId> ofStatement(Collection<Tracked> key, Tracked epoch, ExecutedSql.Sql sql, Invocation call) {
+        Member sender = call.frame().member();
+        Stream<Mention> written = sql.epochAt().stream()
+                .flatMap(at -> call.targets().isEmpty()
+                        ? model.expressionAt(sender.in().file(), at).stream()
+                        : call.positions()
+                                .filter(i -> call.targets().get(0).method().parameters().stream()
+                                        .skip(i)
+                                        .limit(1)
+                                        .anyMatch(each -> each.span().equals(at)))
+                                .mapToObj(i -> new Mention(
+                                        sender, call.call().arguments().get(i))));
+        return ofValues(key, epoch, written, Tracked.from(call.operands()));
+    }
+
+    /** One operand of a comparison in Java is the row's epoch, which is refuted because a query has read it. */
+    public Set<ClaimId> ofComparison(List<Tracked> key, Tracked epoch, Mention test) {
+        return ofValues(
+                key,
+                epoch,
+                Trees.children(test.at()).stream()
+                        .filter(Expression.class::isInstance)
+                        .map(each -> new Mention(test.member(), (Expression) each)),
+                Tracked.UNKNOWN);
+    }
+
+    /** {@code written} has the expressions of which one gives the epoch. */
+    private Set<ClaimId> ofValues(Collection<Tracked> key, Tracked epoch, Stream<Mention> written, Tracked otherwise) {
+        boolean isOtherPart = epoch.epoch()
+                && epoch.claim().isPresent()
+                && key.stream()
+                        .anyMatch(each -> each.claims().equals(epoch.claims())
+                                && each.identity().isPresent()
+                                && each.identity()
+                                        .map(Identity::origin)
+                                        .equals(epoch.identity().map(Identity::origin)));
+        List<Tracked> values = Stream.concat(key.stream(), Stream.of(epoch)).toList();
+        if (isOtherPart
+                || epoch.object() instanceof RowValue
+                || values.stream().anyMatch(each -> each.constant().isKnown())) {
+            return Set.of();
+        }
+        Set<ClaimId> claims = ofOneJob(Tracked.from(values).claims().isEmpty() ? otherwise : Tracked.from(values));
+        return !claims.isEmpty()
+                        && written.anyMatch(each -> model.assumptions().grant(UntracedEpoch.doubtsAbout(each, model)))
+                ? claims
+                : Set.of();
+    }
+
+    /**
+     * Returns the claims of some values, unless they are known to be several. A write without a claim belongs to an
+     * unnamed one.
+     */
+    Set<ClaimId> ofOneJob(Tracked values) {
+        return values.claims().isEmpty()
+                ? Set.of(ClaimId.EARLIER)
+                : mayBeOne(values.claims()) ? values.claims() : Set.of();
+    }
+
+    /**
+     * Whether a write belongs to the checked job, because the user assumes that a second lookup has given the same one.
+     */
+    public boolean isOfHeldJob(Transaction.Pending write, Transaction transaction) {
+        Set<ClaimId> held = ClaimId.without(transaction.held(), Set.of(ClaimId.CANDIDATES));
+        return !held.isEmpty()
+                && !transaction.failed()
+                && write.unchecked().stream().noneMatch(each -> each.equals(ClaimId.CANDIDATES) || each.many())
+                && mayBeOne(ClaimId.union(held, write.unchecked()))
+                && model.assumptions()
+                        .grant(
+                                Premise.SAME_JOB,
+                                write.site().member(),
+                                write.site().at(),
+                                "the written values belong to the job whose claim is checked, and to no earlier one");
+    }
+
+    private boolean mayBeOne(Set<ClaimId> claims) {
+        List<ClaimId> known =
+                claims.stream().filter(each -> !keys.isLookedUp(each)).toList();
+        return known.size() < 2 && known.stream().noneMatch(ClaimId::many);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.fencing.code.commit.interpreter;
+
+import dev.fencing.code.assumptions.Premise;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.commit.state.Invocation;
+import dev.fencing.code.commit.state.State;
+import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.execution.Passage;
+import dev.fencing.code.execution.ProxyTracer;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import java.util.List;
+
+/**
+ * Follows the calls of which the user assumes that they pass a proxy, or run their listeners in the open transaction.
+ *
+ * <pre>{@code
+ * handlers.get(type).finish(job);   // may be assumed to call the bean
+ * new Billing(jdbc).finish(job);    // is known not to
+ * }</pre>
+ */
+record AssumedCalls(Interpreter run) {
+
+    boolean passesProxy(Invocation call, Member target) {
+        Member caller = call.frame().member();
+        return run.model.assumptions().covers(Premise.SAME_TRANSACTION, caller)
+                && run.model.spring().advice(target).transaction().isPresent()
+                && run.goal.isReachedFrom(target)
+                && !target.method().isFinal()
+                && ProxyTracer.of(run.model.graph())
+                        .withoutProxy(caller, call.body().receiver(call.call()))
+                        .isEmpty()
+                && run.model
+                        .assumptions()
+                        .grant(
+                                Premise.SAME_TRANSACTION,
+                                caller,
+                                call.span(),
+                                "Spring has injected the called object, and that it is neither made with new nor passed on as this");
+    }
+
+    boolean areListenersInPlace(Invocation event, State state) {
+        if (!state.isInTransaction()
+                || !ThreadTransactions.publishesEvent(event.name())
+                || !event.targets().isEmpty()) {
+            return false;
+        }
+        FrameworkCalls framework = FrameworkCalls.of(run.model.graph());
+        List<Member> writers = run.model.indirectCallees(event.body(), event.call()).stream()
+                .filter(run.goal::isReachedFrom)
+                .toList();
+        return !writers.isEmpty()
+                && !framework.isRerouted()
+                && framework.inPlace(event.body(), event.call()).containsAll(writers)
+                && run.model
+                        .assumptions()
+                        .grant(
+                                Premise.SAME_TRANSACTION,
+                                event.frame().member(),
+                                event.span(),
+                                "the event's listeners run on this thread before the commit, and that their exceptions reach the publisher");
+    }
+
+    /** Listeners run in any order, and a condition may skip each of them. */
+    List<State.Result> listeners(Invocation event, State entry) {
+        List<Member> all = FrameworkCalls.of(run.model.graph()).inPlace(event.body(), event.call());
+        run.failures.ofLibrary(event, entry, entry);
+        return run
+                .repeat(
+                        List.of(entry),
+                        head -> head.stream()
+                                .flatMap(state -> all.stream()
+                                        .flatMap(each -> run
+                                                .boundaries
+                                                .enter(
+                                                        event.frame(),
+                                                        each,
+                                                        event.span(),
+                                                        Passage.ALWAYS,
+                                                        Tracked.INPUT,
+                                                        state,
+                                                        (inner, self, start) ->
+                                                                run.calls.body(event.in(inner, self), each, start))
+                                                .stream()))
+                                .map(State.Result::state)
+                                .toList())
+                .stream()
+                .map(state -> state.giving(Tracked.UNKNOWN))
+                .toList();
+    }
+}

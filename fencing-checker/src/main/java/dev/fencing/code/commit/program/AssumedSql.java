@@ -1,0 +1,44 @@
+package dev.fencing.code.commit.program;
+
+import dev.fencing.code.assumptions.Doubt;
+import dev.fencing.code.assumptions.Premise;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.tree.Expression;
+import java.util.Set;
+
+/**
+ * Says what the user assumes about a statement that is only a possible claim check. It must still be given a claim's
+ * epoch.
+ */
+public record AssumedSql(TransactionModel model) {
+
+    /**
+     * Takes the call that sends it, or the method for which a library does. Returns nothing if no assumption can help.
+     */
+    public Set<Doubt> doubtsAbout(Position statement) {
+        Member member = statement.member();
+        TypedBody body = model.graph().body(member);
+        boolean isGivenEpoch = member.hasBody()
+                ? body.syntax().calls().stream()
+                        .filter(call -> call.span().equals(statement.span())
+                                || body.operations(call).stream().anyMatch(Operation.Binds.class::isInstance))
+                        .anyMatch(call -> passesEpoch(member, call))
+                : model.links().to(member).stream().allMatch(link -> passesEpoch(link.caller(), link.call()));
+        return isGivenEpoch
+                ? Set.of(
+                        new Doubt(
+                                Premise.SQL_CHECKS_CLAIM,
+                                member,
+                                statement.span(),
+                                "the statement locks the job's row, and finds and changes nothing unless that has the claim's key and epoch"))
+                : Set.of();
+    }
+
+    private boolean passesEpoch(Member member, Expression.Call call) {
+        return call.arguments().stream().anyMatch(each -> UntracedEpoch.mayBeIn(new Mention(member, each), model));
+    }
+}

@@ -1,0 +1,412 @@
+package dev.fencing.code.commit.program;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.assumptions.Doubt;
+import dev.fencing.code.assumptions.Premise;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ExternalEffects;
+import dev.fencing.code.library.JavaTime;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.results.FollowingCode;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.context.Origins;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells an epoch of unknown origin, which the user may assume to be the claim's, from one that is known not to be.
+ *
+ * <pre>{@code
+ * finish(id, Long.parseLong(header));   // unknown
+ * finish(id, jobs.find(id).epoch());    // read again, so it may be the successor's
+ * }</pre>
+ *
+ * <p>It follows the value back through all callers, fields and containers. One way that ends at a query, a constant or
+ * a clock refutes the assumption. The exception is a value that was given to a claim and then raised by 1, as after a
+ * compare-and-set.
+ */
+public final class UntracedEpoch {
+
+    /**
+     * An expression from which the epoch comes.
+     *
+     * @param field the field of its value that holds the epoch, if that is known
+     * @param isWhole false if it is only one of several arguments from which a library makes the value
+     * @param exit where the value is presented, or leaves the method of this step
+     */
+    private record Step(
+            Mention use, String field, boolean isRaised, boolean isWhole, Optional<Mention> lostAt, Span exit) {
+
+        Step to(Mention next) {
+            return new Step(
+                    next,
+                    field,
+                    isRaised,
+                    isWhole,
+                    lostAt,
+                    next.member().equals(use.member()) ? exit : next.at().span());
+        }
+
+        Step to(Expression next) {
+            return to(new Mention(use.member(), next));
+        }
+
+        Step lost() {
+            return new Step(use, field, isRaised, isWhole, lostAt.or(() -> Optional.of(use)), exit);
+        }
+
+        Step in(String other, boolean staysWhole) {
+            return new Step(use, other, isRaised, isWhole && staysWhole, lostAt, exit);
+        }
+
+        Step raised() {
+            return new Step(use, field, true, isWhole, lostAt, exit);
+        }
+    }
+
+    private final TransactionModel model;
+    private final CallGraph graph;
+    private final Worklist<Step> pending;
+    private final Set<Position> lost = new HashSet<>();
+    private boolean hasOrigin;
+    private boolean isRefuted;
+    private boolean isMarked;
+
+    private UntracedEpoch(TransactionModel model, Mention value) {
+        this.model = model;
+        this.graph = model.graph();
+        this.pending = Worklist.of(List.of(
+                new Step(value, "", false, true, Optional.empty(), value.at().span())));
+        boolean isComplete = new Budget().attempt(() -> pending.forEach(this::follow));
+        isRefuted |= !isComplete || !hasOrigin;
+    }
+
+    /** Returns what must be assumed for a value to be the claim's epoch; nothing if no assumption can help. */
+    public static Set<Doubt> doubtsAbout(Mention value, TransactionModel model) {
+        if (!model.sql().hasClaimTables() || !model.assumptions().mayCover(Premise.SAME_JOB)) {
+            return Set.of();
+        }
+        UntracedEpoch epoch = new UntracedEpoch(model, value);
+        return (epoch.lost.isEmpty()
+                        ? Stream.of(new Position(value.member(), value.at().span()))
+                        : epoch.lost.stream())
+                .filter(any -> !epoch.isRefuted)
+                .map(at -> new Doubt(
+                        Premise.SAME_JOB,
+                        at.member(),
+                        at.span(),
+                        "the key and the epoch are those of this worker's claim, and are not read again after it"))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a value comes from something that is marked as an epoch, and nothing refutes that. */
+    public static boolean mayBeIn(Mention value, TransactionModel model) {
+        UntracedEpoch epoch = new UntracedEpoch(model, value);
+        return !epoch.isRefuted
+                && (epoch.isMarked
+                        || model.types()
+                                .holdsClaims(model.graph().body(value.member()).type(value.at())));
+    }
+
+    /**
+     * Whether the user assumes that the expression at a position is the claim's epoch, which the rules could not show.
+     */
+    public static boolean isAssumed(Bindings.Source source, SourceFile file, Span at, TransactionModel model) {
+        if (source instanceof Bindings.Source.Claim
+                || source.equals(Origins.TICKET)
+                || !model.sql().hasClaimTables()
+                || !model.assumptions().mayCover(Premise.SAME_JOB)) {
+            return false;
+        }
+        Rule rule = source instanceof Bindings.Source.Other ? Rule.EpochNotFromClaim : Rule.UnverifiableEpoch;
+        return model.expressionAt(file, at)
+                .filter(value -> model.assumptions()
+                        .settle(
+                                rule,
+                                value.member(),
+                                at,
+                                isSeenByClaim(value, model)
+                                        ? Set.of(
+                                                new Doubt(
+                                                        Premise.SAME_JOB,
+                                                        value.member(),
+                                                        at,
+                                                        "this statement claims the job, by raising the epoch that was read for it"))
+                                        : doubtsAbout(value, model)))
+                .isPresent();
+    }
+
+    /**
+     * A compare-and-set that takes no lease looks like a holder's statement, although it compares the epoch before the
+     * claim.
+     */
+    private static boolean isSeenByClaim(Mention value, TransactionModel model) {
+        List<StatementRole> roles = model.claims(value.member()) ? model.statementsIn(value.member()) : List.of();
+        return model.graph().parameter(value) >= 0
+                && roles.size() == 1
+                && roles.get(0).check().filter(StatementRole.Check::raisesEpoch).isPresent();
+    }
+
+    private void follow(Step step) {
+        Budget.spend(100);
+        TypedBody body = graph.body(step.use().member());
+        Expression value = step.use().at();
+        List<Expression> same = value instanceof Expression.Lambda
+                ? body.syntax().results(value)
+                : body.syntax().sources().operands(value);
+        Optional<KnownField> field =
+                body.syntax().variable(value).isPresent() ? Optional.empty() : fieldOf(body, value);
+        if (!same.isEmpty()) {
+            same.forEach(each -> pending.add(step.to(each)));
+        } else if (field.isPresent()) {
+            ofField(step, body, field.get());
+        } else if (value instanceof Expression.Name) {
+            ofVariable(step, body);
+        } else if (value instanceof Expression.Call
+                || value instanceof Expression.New
+                || value instanceof Expression.Reference) {
+            ofCall(step, body, body.syntax().asCall(value));
+        } else if (value instanceof Expression.Element element) {
+            pending.add(step.to(element.array()));
+        } else if (value instanceof Expression.Array array) {
+            array.elements()
+                    .forEach(each -> pending.add(step.in(step.field(), false).to(each)));
+        } else if (value instanceof Expression.Concatenation sum) {
+            ofSum(step, body, sum.parts());
+        } else if (value instanceof Expression.Operation sum && sum.operator().equals("+")) {
+            ofSum(step, body, sum.operands());
+        } else {
+            isRefuted |=
+                    step.isWhole() && !Trees.isLiteral(value, "null") && !(value instanceof Expression.ClassLiteral);
+        }
+    }
+
+    private static Optional<KnownField> fieldOf(TypedBody body, Expression value) {
+        if (value instanceof Expression.Reference
+                || (value instanceof Expression.Call call && call.arguments().isEmpty())) {
+            return body.returnedField(body.syntax().asCall(value));
+        }
+        return Trees.nameOf(value).isEmpty() ? Optional.empty() : body.field(value);
+    }
+
+    private void ofSum(Step step, TypedBody body, List<Expression> parts) {
+        boolean isText =
+                parts.stream().anyMatch(each -> Names.isTextType(body.type(each).name()));
+        List<Expression> others = parts.stream()
+                .filter(each -> !Trees.isLiteral(each, "1") && !Trees.isLiteral(each, "1L"))
+                .toList();
+        isRefuted |= !isText && (step.isRaised() || parts.size() != 2 || others.size() != 1);
+        others.forEach(each -> pending.add(
+                (isText ? step.in(step.field(), false) : step.raised()).lost().to(each)));
+    }
+
+    private void ofField(Step step, TypedBody body, KnownField field) {
+        Expression access = step.use().at();
+        String owner = field.in().type().qualifiedName();
+        List<String> epochs = new EpochObjects(model.module()).epochFields(owner);
+        boolean isBean = Names.hasAnnotation(field.in().type().annotations(), ThreadTransactions::declaresComponent);
+        boolean isValue = Containers.isValue(model.module().typeOf(field));
+        isMarked |= epochs.contains(field.field().name());
+        isRefuted |= step.isWhole()
+                && isValue
+                && !epochs.isEmpty()
+                && !epochs.contains(field.field().name());
+        if (access instanceof Expression.Reference) {
+            return;
+        } else if (!field.isStatic() && !Trees.isItself(body.receiver(access)) && !isBean) {
+            pending.add(step.in(field.field().name(), true).to(body.receiver(access)));
+            return;
+        }
+        Usages usages = new Usages(model.module());
+        List<Mention> assigned = Stream.concat(
+                        field.field().initializer().map(each -> new Mention(Member.of(field), each)).stream(),
+                        usages.writes(field).stream())
+                .toList();
+        assigned.forEach(each -> pending.add(step.lost().to(each)));
+        usages.aliases(field).forEach(each -> ofContents(step.lost(), each));
+        // The field of a job's own entity is the row's, and an injected number is a setting.
+        isRefuted |= model.sql().jobTableOf(owner).isPresent()
+                || (assigned.isEmpty() && isValue && step.isWhole() && isBean);
+        if (assigned.isEmpty()) {
+            end(step.lost());
+        }
+    }
+
+    /** Follows what a use of a container or object stores in it. */
+    private void ofContents(Step step, Mention use) {
+        TypedBody body = graph.body(use.member());
+        body.syntax()
+                .calledOn(use.at())
+                .filter(call -> !call.arguments().isEmpty()
+                        && (PlainCalls.stores(call.name())
+                                || Containers.stores(call.name())
+                                || Containers.hasFallback(call.name())))
+                .filter(call -> !graph.isApplication(body.owner(call))
+                        || step.field().isEmpty()
+                        || Names.property(call.name()).equals(step.field()))
+                .ifPresent(call -> ofArguments(step, body, call));
+        body.syntax()
+                .parent(use.at())
+                .filter(part -> part instanceof Expression.Element
+                        || step.field().isEmpty()
+                        || Trees.nameOf(part).equals(step.field()))
+                .flatMap(body.syntax()::change)
+                .ifPresent(change -> pending.add(step.to(new Mention(use.member(), change))));
+    }
+
+    private void ofVariable(Step step, TypedBody body) {
+        Member member = body.member();
+        Expression name = step.use().at();
+        BodySyntax syntax = body.syntax();
+        List<Expression.Call> claims = syntax.calls().stream()
+                .filter(call -> step.isRaised()
+                        && !syntax.isReassigned(name)
+                        && body.targets(call).stream().anyMatch(model::claims))
+                .filter(call -> call.arguments().stream()
+                        .flatMap(syntax::ingredients)
+                        .anyMatch(each -> syntax.variable(each).isPresent()
+                                && syntax.variable(each).equals(syntax.variable(name))))
+                .toList();
+        if (!claims.isEmpty()) {
+            isRefuted |= claims.stream().anyMatch(each -> isUsedAfterLosing(body, each, step.exit()));
+            end(step);
+            return;
+        }
+        new Usages(model.module()).definitions(step.use()).forEach(each -> pending.add(step.to(each)));
+        syntax.usesOf(name).forEach(each -> ofContents(step, new Mention(member, each)));
+        syntax.inputOf(name).ifPresent(callback -> ofInput(step, body, callback));
+        int position = graph.parameter(step.use());
+        if (position >= 0) {
+            isMarked |= model.callee(member).epochs().contains(position);
+            for (Links.Link link : model.links().to(member)) {
+                TypedBody caller = graph.body(link.caller());
+                (caller.targets(link.call()).contains(member)
+                                ? caller.operands(link.call(), position, false)
+                                : link.call().arguments())
+                        .forEach(each -> pending.add(step.to(new Mention(link.caller(), each))));
+            }
+            if (model.links().to(member).isEmpty()) {
+                end(step);
+            }
+        }
+    }
+
+    /** The loser of a compare-and-set would compute the winner's epoch. */
+    private boolean isUsedAfterLosing(TypedBody body, Expression.Call claim, Span use) {
+        Statement code = body.syntax().enclosingClosure(claim).orElse(null) instanceof Expression.Lambda lambda
+                ? lambda.body()
+                : body.member().method().body().orElseThrow();
+        Optional<String> noRow =
+                Optional.of(Names.unboxed(body.type(claim).name()).equals("boolean") ? "false" : "0");
+        List<Statement> afterLosing = new FollowingCode(body.syntax(), claim, loop -> true, any -> false)
+                .in(code, true, false, noRow)
+                .statements();
+        return !code.span().contains(use)
+                || use.end() < claim.span().start()
+                || afterLosing.stream().anyMatch(each -> each.span().contains(use));
+    }
+
+    /**
+     * A library passes a callback the contents of its receiver. A helper passes what its own call of the callback has.
+     */
+    private void ofInput(Step step, TypedBody body, Expression callback) {
+        Expression.Call runner = body.syntax().consumer(callback).orElse(null);
+        if (runner == null) {
+            isRefuted = true;
+        } else if (body.targetsWithBody(runner).isEmpty()) {
+            pending.add(step.to(model.sql().isStatement(body, runner) ? runner : body.receiver(runner)));
+        } else {
+            int position = BodySyntax.position(runner.arguments(), callback);
+            body.targetsWithBody(runner).stream()
+                    .map(graph::body)
+                    .forEach(helper -> helper.syntax().calls().stream()
+                            .filter(call ->
+                                    graph.parameter(new Mention(helper.member(), helper.receiver(call))) == position)
+                            .forEach(call -> ofArguments(step.lost(), helper, call)));
+        }
+    }
+
+    private void ofCall(Step step, TypedBody body, Expression.Call call) {
+        List<Member> targets = model.targets(body, call);
+        boolean isStatement = model.sql().isStatement(body, call);
+        if (targets.stream().anyMatch(model::claims)
+                || (isStatement
+                        && model.sql().of(body, call, List.of()).stream()
+                                .anyMatch(each -> each.role()
+                                        .rowWrite()
+                                        .filter(StatementRole.RowWrite::grants)
+                                        .isPresent()))) {
+            isRefuted |= step.isRaised();
+            isMarked |= step.field().isEmpty();
+            end(step);
+        } else if (isStatement
+                || targets.stream().anyMatch(each -> each.isCompiled() && model.has(each, Effect.DATABASE))) {
+            isRefuted = true;
+        } else if (JavaTime.readsClock(call.name())
+                || ExternalEffects.isNondeterministic(call.name())
+                || PlainCalls.computes(body.owner(call))) {
+            isRefuted |= step.isWhole();
+        } else if (call.name().equals(BodySyntax.CONSTRUCTOR)) {
+            String type = body.type(body.receiver(call)).name();
+            List<String> wanted =
+                    step.field().isEmpty() ? new EpochObjects(model.module()).epochFields(type) : List.of(step.field());
+            model.keyFields().filledBy(body, call, type).entrySet().stream()
+                    .filter(each -> wanted.contains(each.getValue().field().name())
+                            && each.getKey() < call.arguments().size())
+                    .findFirst()
+                    .ifPresentOrElse(
+                            each -> pending.add(
+                                    step.in("", true).to(call.arguments().get(each.getKey()))),
+                            () -> ofArguments(step.in(step.field(), false), body, call));
+        } else if (!body.targetsWithBody(call).isEmpty()) {
+            targets.stream().flatMap(graph::results).forEach(each -> pending.add(step.to(each)));
+        } else if (body.types().isStatic(call)) {
+            ofArguments(step.lost(), body, call);
+        } else {
+            pending.add(step.to(body.receiver(call)));
+            if (!Containers.returnsElement(call.name(), call.arguments().size())
+                    || Containers.hasFallback(call.name())) {
+                ofArguments(step.in(step.field(), Containers.hasFallback(call.name())), body, call);
+            }
+        }
+    }
+
+    /** The key of a map says nothing about the value that is stored under it. */
+    private void ofArguments(Step step, TypedBody body, Expression.Call call) {
+        boolean hasKey =
+                Containers.isKeyed(body.owner(call)) && call.arguments().size() == 2;
+        List<Expression> values =
+                call.arguments().subList(hasKey ? 1 : 0, call.arguments().size());
+        boolean isOnly = values.size() == 1 && !(hasKey && call.arguments().get(0) instanceof Expression.Text);
+        values.forEach(each -> pending.add(step.in(step.field(), isOnly).to(new Mention(body.member(), each))));
+    }
+
+    private void end(Step step) {
+        hasOrigin = true;
+        step.lostAt().ifPresent(at -> lost.add(new Position(at.member(), at.at().span())));
+    }
+}

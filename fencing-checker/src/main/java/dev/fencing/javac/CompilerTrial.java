@@ -1,0 +1,57 @@
+package dev.fencing.javac;
+
+import dev.fencing.code.ConfiguredModule;
+import dev.fencing.code.JavaChecker;
+import dev.fencing.code.Module;
+import dev.fencing.code.assumptions.Assumptions;
+import dev.fencing.code.checks.assumed.Trial;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.rule.Finding;
+import dev.fencing.table.Declarations;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the {@link Trial} of a compilation at its first error. It gets a module of its own, because later files still
+ * need a verdict.
+ */
+final class CompilerTrial {
+    private final JavaChecker checker;
+    private final Supplier<Module> modules;
+    private final Declarations tables;
+    private @Nullable Trial trial;
+
+    CompilerTrial(JavaChecker checker, Supplier<Module> modules, Declarations tables) {
+        this.checker = checker;
+        this.modules = modules;
+        this.tables = tables;
+    }
+
+    Trial.Explained explain(Finding finding) {
+        if (trial == null) {
+            Module module = modules.get();
+            ProgramIndex index = ConfiguredModule.index(module);
+            Assumptions.of(index).beginTrial();
+            JavaChecker assuming = new JavaChecker(module, tables, LocalDate.now(ZoneId.systemDefault()), false);
+            trial = new Trial(
+                    index,
+                    findings(checker, index),
+                    findings(assuming, index),
+                    (path, offset) -> index.files().stream()
+                            .filter(file -> file.path().equals(path))
+                            .mapToInt(file -> (int)
+                                    file.text().substring(0, offset + 1).lines().count())
+                            .sum());
+        }
+        return trial.explain(finding);
+    }
+
+    private static List<Finding> findings(JavaChecker checker, ProgramIndex index) {
+        return index.files().stream()
+                .flatMap(file -> checker.check(file).findings().stream())
+                .toList();
+    }
+}

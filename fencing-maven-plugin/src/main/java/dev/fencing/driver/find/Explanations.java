@@ -1,0 +1,48 @@
+package dev.fencing.driver.find;
+
+import dev.fencing.code.checks.assumed.Trial;
+import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.report.ReportedFinding;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Severity;
+import dev.fencing.rule.context.Protocols;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Keeps the programs with errors that an assumption may settle, and checks one again only if the baseline leaves such
+ * an error.
+ */
+public final class Explanations {
+
+    private final Map<Finding, Supplier<Trial>> trials = new HashMap<>();
+    private final Map<ProgramCheck, Trial> done = new HashMap<>();
+
+    /** Returns whether the program must stay open. */
+    public boolean add(ProgramCheck check, Map<LoadedModule, ProgramCheck.Found> found, Optional<Protocols> shared) {
+        List<Finding> all = ProgramCheck.findings(found);
+        List<Finding> open = all.stream()
+                .filter(each -> check.hasClaimTable() && Trial.mayExplain(each))
+                .toList();
+        open.forEach(each -> trials.put(each, () -> done.computeIfAbsent(check, key -> check.trial(all, shared))));
+        return !open.isEmpty();
+    }
+
+    public ReportedFinding explained(ReportedFinding reported) {
+        Supplier<Trial> trial = trials.get(reported.fingerprint().finding());
+        if (trial == null || reported.severity() != Severity.ERROR) {
+            return reported;
+        }
+        Trial.Explained result = trial.get().explain(reported.finding());
+        return new ReportedFinding(
+                result.finding(),
+                reported.severity(),
+                reported.lines(),
+                reported.fingerprint(),
+                reported.repeats(),
+                result.offers());
+    }
+}
