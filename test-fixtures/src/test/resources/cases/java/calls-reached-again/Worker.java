@@ -2,6 +2,7 @@ package example;
 
 import dev.fencing.annotations.FencingEpoch;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Service;
@@ -147,6 +148,32 @@ class Worker {
         // expect: FencedOutSwallowed
         store.enqueue(job.id());
         return isDone;
+    }
+
+    @Transactional
+    public void optionalHasOneRound(Job job, Optional<String> note) {
+        store.lock(job);
+        note.ifPresent(each -> {
+            store.bill(job.id());
+            store.tryToCount();
+        });
+    }
+
+    @Transactional
+    public void itsStreamMayHaveMore(Job job, Optional<List<String>> notes) {
+        store.lock(job);
+        notes.stream().flatMap(List::stream).forEach(each -> {
+            // expect: UnfencedWrite
+            store.bill(job.id());
+            store.tryToCount();
+        });
+    }
+
+    @Transactional
+    public void optionalMayBeEmpty(Job job, Optional<String> note) {
+        note.ifPresent(each -> store.lock(job));
+        // expect: UnfencedWrite
+        store.bill(job.id());
     }
 
     private static void run(Runnable work) {

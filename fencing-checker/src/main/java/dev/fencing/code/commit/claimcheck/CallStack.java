@@ -92,6 +92,11 @@ public final class CallStack {
         return at == call;
     }
 
+    /** Returns the highest number so far. */
+    public int lastPlace() {
+        return contexts.size() - 1;
+    }
+
     private int number(CodePlace place) {
         contexts.add(place.context());
         return contexts.size() - 1;

@@ -46,7 +46,7 @@ public final class ClaimKeys {
     public record Pairing(Column column, Operand key, Operand epoch) {}
 
     /** What is known at one time. Batches and rows are only ever added, so their numbers stand for them. */
-    public record Snapshot(Map<ClaimId, Set<Identity>> claimedBy, int batches, int rows) {}
+    public record Snapshot(Map<ClaimId, Set<Identity>> claimedBy, Set<ClaimId> lookedUp, int batches, int rows) {}
 
     private final TransactionModel model;
     private final BuiltObjects built;
@@ -113,10 +113,10 @@ public final class ClaimKeys {
 
     /**
      * Returns what concerns some code: the claims that it is given, those that it makes, and those whose keys it
-     * renews. {@code isOwn} selects its places.
+     * renews. {@code isOwn} selects its places. It may ask whether any claim up to {@code lastPlace} is looked up.
      */
-    public Snapshot snapshot(Set<ClaimId> given, IntPredicate isOwn) {
-        Budget.spend(claimedBy.size());
+    public Snapshot snapshot(Set<ClaimId> given, IntPredicate isOwn, int lastPlace) {
+        Budget.spend(claimedBy.size() + (long) lookedUp.size());
         Map<ClaimId, Set<Identity>> found = new HashMap<>();
         claimedBy.forEach((claim, arguments) -> {
             if (given.contains(claim)
@@ -125,7 +125,11 @@ public final class ClaimKeys {
                 found.put(claim, arguments);
             }
         });
-        return new Snapshot(found, batches.size(), rows.size());
+        return new Snapshot(
+                found,
+                lookedUp.stream().filter(each -> each.origin() <= lastPlace).collect(Collectors.toSet()),
+                batches.size(),
+                rows.size());
     }
 
     /** Once a variable holds the next key, the claim that was made with the previous one no longer belongs to it. */

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -94,7 +95,7 @@ record InPlaceCallbacks(Interpreter run) {
                 .toList();
         StaticType element =
                 frame.body().type(frame.body().receiver(call.call())).element();
-        List<State> ends = run.repeat(List.of(entry), state -> withoutLocals(ofElements, state), head -> {
+        UnaryOperator<List<State>> round = head -> {
             List<State> next = new ArrayList<>();
             for (State state : head) {
                 Tracked any = Tracked.from(given)
@@ -125,7 +126,11 @@ record InPlaceCallbacks(Interpreter run) {
                 }
             }
             return next;
-        });
+        };
+        List<State> ends = runsAtMostOnce(call)
+                ? State.merge(Stream.concat(Stream.of(entry), round.apply(List.of(entry)).stream())
+                        .toList())
+                : run.repeat(List.of(entry), state -> withoutLocals(ofElements, state), round);
         boolean maps = Callbacks.flow(call.name()) == Callbacks.Flow.MAP;
         Tracked value = Tracked.from(maps || call.name().startsWith("compute") ? returned : given)
                 .asExact(maps ? returned.stream().allMatch(Tracked::exact) : rows.exact())
@@ -141,6 +146,11 @@ record InPlaceCallbacks(Interpreter run) {
             results.add(run.typed(frame, call.span(), call.type(), state.giving(value)));
         }
         return results;
+    }
+
+    /** Without a class path, the stream of an optional may have its type. So only methods that no stream has count. */
+    private static boolean runsAtMostOnce(Invocation call) {
+        return call.owner().equals("java.util.Optional") && call.name().startsWith("ifPresent");
     }
 
     private State withoutLocals(List<Closure> closures, State state) {

@@ -54,7 +54,8 @@ final class RepeatedCalls {
     }
 
     /** What the run knows outside its states, as far as it concerns one call. */
-    private record Learnt(ClaimKeys.Snapshot keys, int ownClaims, Map<Integer, Map<Identity.Step, Identity>> fields) {}
+    private record Learnt(
+            int lastPlace, ClaimKeys.Snapshot keys, int ownClaims, Map<Integer, Map<Identity.Step, Identity>> fields) {}
 
     private record Earlier(
             Input input, Learnt learnt, State entry, Set<Slots.Access> accesses, int skippedCallees, Outcome outcome) {
@@ -100,26 +101,33 @@ final class RepeatedCalls {
             Budget.spend(20);
             if (earlier.input().equals(input)
                     && earlier.covers(state)
-                    && earlier.learnt().equals(learnt(input, state, earlier.accesses()::contains))) {
+                    && earlier.learnt()
+                            .equals(learnt(
+                                    input,
+                                    state,
+                                    earlier.accesses()::contains,
+                                    earlier.learnt().lastPlace()))) {
                 return reuse(earlier, state);
             }
         }
-        Learnt before = learnt(input, state, any -> true);
+        Learnt before = learnt(input, state, any -> true, run.stack.lastPlace());
         Earlier recorded = record(input, state, body);
         // Reuse would not repeat a change to what the run knows.
-        if (learnt(input, state, any -> true).equals(before)) {
+        if (learnt(input, state, any -> true, before.lastPlace()).equals(before)) {
             known.add(recorded);
         }
         return recorded.outcome();
     }
 
-    private Learnt learnt(Input input, State entry, Predicate<Slots.Access> isMade) {
+    private Learnt learnt(Input input, State entry, Predicate<Slots.Access> isMade, int lastPlace) {
         List<Tracked> given =
                 Stream.concat(input.operands(), entry.values().ofFields(isMade)).toList();
         return new Learnt(
+                lastPlace,
                 run.keys.snapshot(
                         Tracked.from(given).claims(),
-                        place -> run.stack.isBelow(place, input.call().id())),
+                        place -> run.stack.isBelow(place, input.call().id()),
+                        lastPlace),
                 run.ownClaims.count(),
                 run.built.reachableFrom(given));
     }
@@ -133,7 +141,12 @@ final class RepeatedCalls {
         accesses = ofCaller;
         addAccesses(own);
         return new Earlier(
-                input, learnt(input, state, own::contains), state, own, run.skippedCallees - skipped, outcome);
+                input,
+                learnt(input, state, own::contains, run.stack.lastPlace()),
+                state,
+                own,
+                run.skippedCallees - skipped,
+                outcome);
     }
 
     private Outcome reuse(Earlier earlier, State entry) {

@@ -27,6 +27,8 @@ public final class KnownValues {
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,17})");
     private static final Pattern LONG_SUFFIX = Pattern.compile("(?<=\\d)[lL]$");
 
+    private static final Set<String> UNBOXING = Set.of("intValue", "longValue", "booleanValue");
+
     private KnownValues() {}
 
     public static Constant of(Expression.Value literal) {
@@ -175,7 +177,7 @@ public final class KnownValues {
         }
         if (owner.equals("java.util.Optional") && method.equals("empty")) {
             return Optional.of(Tracked.of(Constant.NO_ROWS));
-        } else if (arguments.isEmpty() && method.matches("(int|long|boolean)Value")) {
+        } else if (arguments.isEmpty() && UNBOXING.contains(method)) {
             return Optional.of(receiver);
         } else if (arguments.isEmpty()
                 && method.equals("single")

@@ -45,6 +45,7 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,6 +109,7 @@ public final class ExecutedSql {
     private final DeclaredSql declaredSql;
     private final Map<Member, Body> bodies = new HashMap<>();
     private final IdentityHashMap<Expression, Boolean> statements = new IdentityHashMap<>();
+    private final IdentityHashMap<TextExpression, Boolean> tooManyTexts = new IdentityHashMap<>();
     private final Set<String> withoutClaimTables = new HashSet<>();
 
     /** {@code entities} declares the entities of the tables in {@code declarations}. */
@@ -481,7 +483,9 @@ public final class ExecutedSql {
                 || role.rowRead().isPresent();
         return isOfClaims
                         && (use.is(SqlUse.Trait.INCOMPLETE)
-                                || Expansion.allStrings(use.text()).isEmpty())
+                                || tooManyTexts.computeIfAbsent(
+                                        use.text(),
+                                        each -> Expansion.allStrings(each).isEmpty()))
                 ? role.withoutCheck(Optional.of("has too many possible texts"))
                 : role;
     }
