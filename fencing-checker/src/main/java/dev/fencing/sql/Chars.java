@@ -111,8 +111,11 @@ public final class Chars implements CharSequence {
         }
         Objects.checkFromToIndex(from, to, length);
         char[] copy = new char[to - from];
-        for (int i = from; i < to; i++) {
-            copy[i - from] = charAt(i);
+        for (int at = from; at < to; ) {
+            Piece piece = pieces.get(pieceAt(at));
+            int count = Math.min(to, piece.end) - at;
+            piece.buffer.get(at + piece.shift, copy, at - from, count);
+            at += count;
         }
         return new String(copy);
     }

@@ -3,6 +3,7 @@ package dev.fencing.cli;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.table.DeclarationException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -40,16 +41,9 @@ public final class Main implements Callable<Integer> {
     /** Runs a command with {@code folder} as the working directory, and returns the exit code. */
     static int run(Path folder, Terminal terminal, String... arguments) {
         try {
-            CommandLine command = new CommandLine(new Main())
-                    .addSubcommand(new SurveyCommand(folder, terminal))
-                    .addSubcommand(new CheckCommand(folder, terminal))
-                    .addSubcommand(new BaselineCommand(folder, terminal))
-                    .addSubcommand(new MigrationCommand(folder, terminal))
-                    .addSubcommand(new VerifyDatabaseCommand(folder, terminal))
-                    .addSubcommand(new OperatorCommand.Jobs(folder, terminal))
-                    .addSubcommand(new OperatorCommand.ResetEpochs(folder, terminal))
-                    .addSubcommand(new ExplainCommand(terminal))
-                    .setOut(terminal.out())
+            CommandLine command = new CommandLine(new Main());
+            subcommands(folder, terminal, arguments).forEach(command::addSubcommand);
+            command.setOut(terminal.out())
                     .setErr(terminal.err())
                     .setParameterExceptionHandler((wrong, ignored) -> terminal.fail(usageError(wrong)))
                     .setExecutionExceptionHandler((failure, ignored, parsed) -> fail(failure, terminal));
@@ -62,6 +56,26 @@ public final class Main implements Callable<Integer> {
             // The JVM would exit with 1, which means findings.
             return fail(crash, terminal);
         }
+    }
+
+    /** Returns the command that the first argument names, or else all. Reading their options delays the start. */
+    private static List<Object> subcommands(Path folder, Terminal terminal, String[] arguments) {
+        List<Object> all = List.of(
+                new SurveyCommand(folder, terminal),
+                new CheckCommand(folder, terminal),
+                new BaselineCommand(folder, terminal),
+                new MigrationCommand(folder, terminal),
+                new VerifyDatabaseCommand(folder, terminal),
+                new OperatorCommand.Jobs(folder, terminal),
+                new OperatorCommand.ResetEpochs(folder, terminal),
+                new ExplainCommand(terminal));
+        List<Object> named = all.stream()
+                .filter(each -> arguments.length > 0
+                        && Objects.requireNonNull(each.getClass().getAnnotation(Command.class))
+                                .name()
+                                .equals(arguments[0]))
+                .toList();
+        return named.isEmpty() ? all : named;
     }
 
     @Override

@@ -152,7 +152,9 @@ enum FileKind {
             boolean isDeployment = extension.startsWith("y")
                     && other != OTHER
                     && DEPLOYMENT_KEY.matcher(text).find();
-            return CHANGELOG_KEY.matcher(text).find() ? CHANGELOG : isDeployment ? DEPLOYMENT : other;
+            boolean isChangelog = text.indexOf("ChangeLog", 0) >= 0
+                    && CHANGELOG_KEY.matcher(text).find();
+            return isChangelog ? CHANGELOG : isDeployment ? DEPLOYMENT : other;
         }
         return rootElement(text)
                 .map(root -> switch (root) {

@@ -7,6 +7,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperTemplates;
 import dev.fencing.input.script.JavaScriptFiles;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.sql.PrefixedPattern;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -24,9 +25,10 @@ final class UnsupportedFiles {
     private static final Set<String> BUILD_WRAPPERS = Set.of("mvnw.cmd", "mvnw.bat", "mvnw.ps1", "gradlew.bat");
 
     private static final Pattern COMPRESSED_SQL = Pattern.compile("(?i).*\\.sql\\.(?:gz|zip|bz2|xz|zst)");
-    private static final Pattern CLIENT =
-            Pattern.compile("(?i)\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus)(?:\\.exe)?[ \\t]++[-$%<]"
-                    + "|\\b(?:knex|sequelize|typeorm|prisma)\\b|(?:require\\(|from )['\"](?:pg|mysql2?|mssql)\\b");
+    private static final PrefixedPattern CLIENT = new PrefixedPattern(
+            "(?i)\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus)(?:\\.exe)?[ \\t]++[-$%<]"
+                    + "|\\b(?:knex|sequelize|typeorm|prisma)\\b|(?:require\\(|from )['\"](?:pg|mysql2?|mssql)\\b",
+            "psql", "mysql", "mariadb", "sql", "knex", "sequelize", "typeorm", "prisma", "require", "from");
 
     /**
      * Matches a call such as {@code repository.save(order)}, which writes through an ORM or query builder without an
@@ -94,7 +96,7 @@ final class UnsupportedFiles {
      */
     private static boolean usesDatabase(TextFile file, boolean inNamedLocation) {
         return (inNamedLocation && !JavaScriptFiles.hasExtension(file.extension()) && !isBuildScript(file.file()))
-                || CLIENT.matcher(file.chars()).find();
+                || CLIENT.occursIn(file.chars());
     }
 
     /** Whether a script starts a build tool, or is next to a build file. */

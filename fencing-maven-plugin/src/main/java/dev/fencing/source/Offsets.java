@@ -44,7 +44,7 @@ final class Offsets {
     }
 
     Span span(Node node) {
-        return node.getRange().map(this::span).orElse(new Span(0, 0));
+        return node.getRange().isPresent() ? span(node.getRange().get()) : new Span(0, 0);
     }
 
     private Span span(Range range) {

@@ -224,7 +224,10 @@ public final class TypedBody {
     private List<Member> dispatch(Expression.Call call, String name, String owner, Stream<String> classes) {
         List<String> having =
                 classes.filter(type -> !graph.inherited(type, name).isEmpty()).toList();
-        List<Callee> declared = having.isEmpty() ? List.of() : types.callees().candidates(call, owner, name);
+        if (having.isEmpty()) {
+            return List.of();
+        }
+        List<Callee> declared = types.callees().candidates(call, owner, name);
         // The declaration may be in a class that is missing.
         return having.stream()
                 .flatMap(type -> (declared.isEmpty() ? types.callees().candidates(call, type, name) : declared)

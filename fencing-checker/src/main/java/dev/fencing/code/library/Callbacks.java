@@ -90,6 +90,9 @@ public final class Callbacks {
         define(Flow.STORE, "add addAll append put set offer addAndGet getAndAdd compareAndSet");
     }
 
+    private static final NamePattern NEXT_VALUE =
+            new NamePattern("(next|poll|take|pop|remove|random|getAnd)([A-Z]\\w*)?|\\w+AndGet");
+
     private Callbacks() {}
 
     private static void define(Flow flow, String methods) {
@@ -155,7 +158,7 @@ public final class Callbacks {
      * Whether a library's method gives another value each time, as that of a queue, counter or random generator does.
      */
     public static boolean givesNextValue(String method) {
-        return method.matches("(next|poll|take|pop|remove|random|getAnd)([A-Z]\\w*)?|\\w+AndGet");
+        return NEXT_VALUE.matches(method);
     }
 
     /** Whether a method returns only some elements of its receiver or, if it is static, of its argument. */

@@ -121,12 +121,15 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
 
     /** Whether objects of a type are parts of statements. */
     public boolean isPart(String qualifiedType) {
-        return all.stream().anyMatch(each -> each.parts().contains(qualifiedType));
+        List<Library> knowing = byType.get(qualifiedType);
+        return knowing != null && knowing.stream().anyMatch(each -> each.parts().contains(qualifiedType));
     }
 
     /** Whether instances write with generated SQL: repositories, sessions, records. */
     public boolean isWriter(String qualifiedType) {
-        return all.stream().anyMatch(each -> each.writers().contains(qualifiedType));
+        List<Library> knowing = byType.get(qualifiedType);
+        return knowing != null
+                && knowing.stream().anyMatch(each -> each.writers().contains(qualifiedType));
     }
 
     /** Returns the operations of a method of a type. */

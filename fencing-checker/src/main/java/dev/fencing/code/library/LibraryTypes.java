@@ -82,6 +82,8 @@ public final class LibraryTypes {
             "dev\\.fencing\\.runtime\\.(?:CurrentJob|NonJobWrite|FencedOutException|spring\\.LockedLoad)"));
 
     private static final Set<String> WRAPPED = Set.of("persist", "merge", "saveOrUpdate");
+    private static final NamePattern USUAL_WRITE = new NamePattern(
+            "(save|insert|update|delete|remove|persist|merge)(All|(In)?Batch|By(Ids?|Map)|OrUpdate|AndFlush)*+");
 
     private LibraryTypes() {}
 
@@ -117,8 +119,7 @@ public final class LibraryTypes {
      * {@code saveNote}.
      */
     public static boolean isUsualWrite(String method) {
-        return method.matches(
-                "(save|insert|update|delete|remove|persist|merge)(All|(In)?Batch|By(Ids?|Map)|OrUpdate|AndFlush)*+");
+        return USUAL_WRITE.matches(method);
     }
 
     /** Whether a type holds or creates the conditions that an inherited {@code update} or {@code delete} takes. */

@@ -52,6 +52,9 @@ public final class ManagedEntities {
             0,
             "tools.jackson.databind.ObjectMapper.readerForUpdating",
             0);
+    private static final NamePattern INSERTING =
+            new NamePattern("(?i)(batch|execute|createCriteria)?(insert|persist).*");
+    private static final NamePattern UPSERTING = new NamePattern("(save|merge|upsert|insertOrUpdate).*");
 
     private ManagedEntities() {}
 
@@ -103,14 +106,13 @@ public final class ManagedEntities {
 
     /** Whether a method that generates its SQL, or a statement with this verb, never changes an existing row. */
     public static boolean onlyInserts(String method) {
-        return (method.matches("(?i)(batch|execute|createCriteria)?(insert|persist).*")
-                        && !method.matches("(?i).*(update|replace).*"))
+        return (INSERTING.matches(method) && !method.matches("(?i).*(update|replace).*"))
                 || method.matches("(with|set)TableName|into");
     }
 
     /** Whether a method inserts a new object, and updates the row of any other. */
     public static boolean insertsOrUpdates(String method) {
-        return method.matches("(save|merge|upsert|insertOrUpdate).*");
+        return UPSERTING.matches(method);
     }
 
     /** Whether a method of a session removes entities from its persistence context. */

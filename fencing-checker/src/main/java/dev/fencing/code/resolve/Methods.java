@@ -155,10 +155,12 @@ public final class Methods {
 
     /** A fenced write among them, or else the nearest. */
     public static Optional<Callee> first(List<Callee> found) {
-        return found.stream()
-                .filter(Callee::isFencedWrite)
-                .findFirst()
-                .or(() -> found.stream().findFirst());
+        for (Callee each : found) {
+            if (each.isFencedWrite()) {
+                return Optional.of(each);
+            }
+        }
+        return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
     }
 
     /** All methods of this name that take so many arguments, those of the first type first. */
@@ -210,9 +212,11 @@ public final class Methods {
 
     /** The methods of this name that a type declares. */
     public List<Method> of(Known type, String name) {
-        Map<String, List<Method>> byName = declared.computeIfAbsent(
-                type.type().qualifiedName(),
-                any -> type.type().methods().stream().collect(Collectors.groupingBy(Method::name)));
+        Map<String, List<Method>> byName = declared.get(type.type().qualifiedName());
+        if (byName == null) {
+            byName = type.type().methods().stream().collect(Collectors.groupingBy(Method::name));
+            declared.put(type.type().qualifiedName(), byName);
+        }
         return byName.getOrDefault(name, List.of());
     }
 
@@ -327,7 +331,9 @@ public final class Methods {
 
     /** Returns the source of exactly this overload. */
     public Optional<Method> declaration(Callee callee) {
-        return module.type(callee.owner()).flatMap(in -> signature(callee)).map(Member::method);
+        return module.type(callee.owner()).isEmpty()
+                ? Optional.empty()
+                : signature(callee).map(Member::method);
     }
 
     /** Returns the declaration of a method if it has a body. */
@@ -360,7 +366,8 @@ public final class Methods {
 
     /** Returns the declaration of exactly this overload, in the sources or on the class path. */
     public Optional<Member> signature(Callee callee) {
-        return signatures.computeIfAbsent(callee, this::findSignature);
+        Optional<Member> known = signatures.get(callee);
+        return known != null ? known : signatures.computeIfAbsent(callee, this::findSignature);
     }
 
     private Optional<Member> findSignature(Callee callee) {

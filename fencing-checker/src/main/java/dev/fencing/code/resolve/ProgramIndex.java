@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -267,12 +266,18 @@ public final class ProgramIndex {
 
     /** A type, and all that it extends or implements. */
     public List<String> withSupertypes(String qualified) {
-        return supertypes.computeIfAbsent(qualified, this::line);
+        List<String> known = supertypes.get(qualified);
+        return known != null ? known : supertypes.computeIfAbsent(qualified, this::line);
     }
 
     /** Whether a class or one of its supertypes matches. */
     public boolean hasSupertype(String qualified, Predicate<String> wanted) {
-        return withSupertypes(qualified).stream().anyMatch(wanted);
+        for (String each : withSupertypes(qualified)) {
+            if (wanted.test(each)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a type is another type or one of its subtypes. */
@@ -318,17 +323,17 @@ public final class ProgramIndex {
 
     /** Returns a field of a type or its supertypes among the sources. */
     public Optional<KnownField> field(String type, String name) {
-        return field(type, name, this::type);
+        return field(type, name, false);
     }
 
     /** A field of a type or of its supertypes, in the sources or on the class path. */
     public Optional<KnownField> fieldSignature(String type, String name) {
-        return field(type, name, this::signature);
+        return field(type, name, true);
     }
 
-    private Optional<KnownField> field(String type, String name, Function<String, Optional<Known>> lookup) {
+    private Optional<KnownField> field(String type, String name, boolean mayBeCompiled) {
         for (String each : withSupertypes(type)) {
-            Optional<Known> known = lookup.apply(each);
+            Optional<Known> known = mayBeCompiled ? signature(each) : type(each);
             if (known.isPresent()) {
                 for (Field field : known.get().type().fields()) {
                     if (field.name().equals(name)) {
@@ -342,17 +347,13 @@ public final class ProgramIndex {
 
     /** Returns a named or anonymous class and its supertypes among the sources, nearest first. */
     public List<Known> hierarchy(Known type) {
-        return Stream.concat(
-                        Stream.of(type),
-                        type.type().supertypes().stream()
-                                .flatMap(
-                                        parent -> withSupertypes(names(type.file())
-                                                        .qualified(
-                                                                parent.name(),
-                                                                type.type().qualifiedName()))
-                                                .stream())
-                                .flatMap(name -> type(name).stream()))
-                .toList();
+        List<Known> all = new ArrayList<>(List.of(type));
+        for (WrittenType parent : type.type().supertypes()) {
+            for (String name : withSupertypes(qualified(parent.name(), type))) {
+                type(name).ifPresent(all::add);
+            }
+        }
+        return all;
     }
 
     /** The same for a type by its name; none if it is not in the sources. */

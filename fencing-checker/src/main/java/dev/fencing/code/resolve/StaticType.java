@@ -3,6 +3,7 @@ package dev.fencing.code.resolve;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.tree.WrittenType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A qualified type with nested type arguments. An array has its component as its argument.
@@ -69,5 +70,21 @@ public record StaticType(String name, List<StaticType> arguments, String variabl
     /** Returns the type inside any containers. */
     public StaticType content() {
         return isContainer() ? element().content() : this;
+    }
+
+    /** Types are compared very often, and the generated methods are slow without the optimising compiler. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof StaticType that
+                && guessed == that.guessed
+                && name.equals(that.name)
+                && variable.equals(that.variable)
+                && arguments.equals(that.arguments);
+    }
+
+    @Override
+    public int hashCode() {
+        return ((name.hashCode() * 31 + arguments.hashCode()) * 31 + variable.hashCode()) * 31
+                + Boolean.hashCode(guessed);
     }
 }

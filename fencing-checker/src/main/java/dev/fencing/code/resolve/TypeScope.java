@@ -58,7 +58,10 @@ public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> varia
      * source.
      */
     public StaticType resolve(String name, List<String> arguments, Span declaration) {
-        List<String> nested = arguments.isEmpty() ? arguments : argumentsIn(declaration, name);
+        if (arguments.isEmpty()) {
+            return resolve(name, arguments, List.of());
+        }
+        List<String> nested = argumentsIn(declaration, name);
         boolean same = nested.stream().map(TypeScope::erased).toList().equals(arguments);
         return resolve(name, same ? nested : arguments, List.of());
     }
@@ -95,11 +98,20 @@ public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> varia
         }
         Optional<StaticType> variable = variable(name, variables, "", open);
         for (Known type : module.withEnclosing(in)) {
-            variable = variable.or(
-                    () -> variable(name, type.type().parameters(), type.type().qualifiedName(), open));
+            if (variable.isEmpty()) {
+                variable = variable(name, type.type().parameters(), type.type().qualifiedName(), open);
+            }
         }
-        return variable.orElseGet(() -> StaticType.of(module.qualified(name, in))
-                .with(arguments.stream().map(each -> resolve(each, open)).toList()));
+        if (variable.isPresent()) {
+            return variable.get();
+        }
+        return StaticType.of(module.qualified(name, in))
+                .with(
+                        arguments.isEmpty()
+                                ? List.of()
+                                : arguments.stream()
+                                        .map(each -> resolve(each, open))
+                                        .toList());
     }
 
     private Optional<StaticType> variable(String name, List<TypeParameter> declared, String owner, List<String> open) {

@@ -15,7 +15,7 @@ public record Annotation(Span span, String type, Map<String, Expression> values)
 
     /** Returns whether the annotation type has this simple name. */
     public boolean is(String simpleName) {
-        return type.equals(simpleName) || type.endsWith("." + simpleName);
+        return type.endsWith(simpleName) && (type.equals(simpleName) || type.endsWith("." + simpleName));
     }
 
     public Optional<Expression> value(String element) {

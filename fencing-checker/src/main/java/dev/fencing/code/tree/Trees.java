@@ -303,7 +303,12 @@ public final class Trees {
 
     /** Whether one of some annotations has this simple name. */
     public static boolean hasAnnotation(List<Annotation> annotations, String name) {
-        return annotations.stream().anyMatch(each -> each.is(name));
+        for (Annotation each : annotations) {
+            if (each.is(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether an expression is a lambda or a method reference. */

@@ -25,7 +25,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
  * declarations, then naming conventions.
  */
 public final class BodyTypes {
-    private static final Pattern SETTER = Pattern.compile("^(set|with)");
 
     private record Cache(IdentityHashMap<Object, BodyTypes> bodies) {}
 
@@ -98,12 +96,11 @@ public final class BodyTypes {
 
     /** Returns the name of a value's type. */
     public Optional<String> of(Expression value) {
-        return value.facts()
-                .type()
-                .or(() -> named(value).isPresent()
-                        ? Optional.empty()
-                        : name(type(value))
-                                .filter(type -> !(value instanceof Expression.Call && type.equals(Names.OBJECT))));
+        if (value.facts().type().isPresent() || named(value).isPresent()) {
+            return value.facts().type();
+        }
+        Optional<String> name = name(type(value));
+        return value instanceof Expression.Call ? name.filter(type -> !type.equals(Names.OBJECT)) : name;
     }
 
     public Optional<String> of(LocalVariable variable) {
@@ -112,11 +109,10 @@ public final class BodyTypes {
 
     /** A guess counts only where it leads to more code that may write. */
     private Optional<String> name(StaticType type) {
-        return Optional.of(type.name())
-                .filter(name -> type.isKnown()
-                        && (!type.guessed()
-                                || module.type(name).isPresent()
-                                || new Repositories(module).isWriter(name)));
+        String name = type.name();
+        boolean counts = type.isKnown()
+                && (!type.guessed() || module.type(name).isPresent() || new Repositories(module).isWriter(name));
+        return counts ? Optional.of(name) : Optional.empty();
     }
 
     /**
@@ -316,15 +312,20 @@ public final class BodyTypes {
 
     /** Returns the field of one of these types, possibly compiled, behind a field access or a generated accessor. */
     public Optional<KnownField> property(Expression access, Stream<String> owners) {
-        List<String> names = !(access instanceof Expression.Call call)
-                ? List.of(Trees.nameOf(access))
-                : call.arguments().size() > 1
-                        ? List.of()
-                        : List.of(
-                                Names.property(call.name()),
-                                SETTER.matcher(call.name()).replaceFirst("is"));
-        return owners.flatMap(owner -> names.stream().flatMap(name -> module.fieldSignature(owner, name).stream()))
+        return owners.flatMap(owner ->
+                        fieldNames(access).stream().flatMap(name -> module.fieldSignature(owner, name).stream()))
                 .findFirst();
+    }
+
+    private static List<String> fieldNames(Expression access) {
+        if (!(access instanceof Expression.Call call)) {
+            return List.of(Trees.nameOf(access));
+        }
+        String name = call.name();
+        int setter = name.startsWith("set") ? "set".length() : name.startsWith("with") ? "with".length() : 0;
+        return call.arguments().size() > 1
+                ? List.of()
+                : List.of(Names.property(name), setter == 0 ? name : "is" + name.substring(setter));
     }
 
     /** Whether a call of a generated accessor takes a value. */

@@ -60,9 +60,13 @@ public final class Callees {
     }
 
     Optional<Callee> in(Expression.Call call, List<String> owners) {
-        return owners.stream()
-                .flatMap(owner -> best(call, owner, call.name()).stream())
-                .findFirst();
+        for (String owner : owners) {
+            Optional<Callee> found = best(call, owner, call.name());
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -211,8 +215,10 @@ public final class Callees {
 
     /** Returns the name of the type on which a method is called, even if that is a guess. */
     public String receiverType(Expression.Call call) {
-        return imported(call, true)
-                .orElseGet(() -> types.type(types.receiver(call)).name());
+        Optional<String> imported = imported(call, true);
+        return imported.isPresent()
+                ? imported.get()
+                : types.type(types.receiver(call)).name();
     }
 
     /**

@@ -38,6 +38,10 @@ final class TypeInference {
     }
 
     StaticType of(Expression expression) {
+        StaticType inferred = known.get(expression);
+        if (inferred != null) {
+            return inferred;
+        }
         // Receivers first, so that a long chain of calls needs no deep recursion.
         Deque<Expression> chain = new ArrayDeque<>();
         for (Expression at = expression;

@@ -12,6 +12,7 @@ import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.WriteMentions;
 import dev.fencing.rule.message.AllowanceSyntax;
+import dev.fencing.sql.PrefixedPattern;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Verbs;
@@ -47,9 +48,10 @@ public final class UnreadPartCheck {
      * Matches the start of a SQL write up to its target tables, such as {@code DELETE FROM inventory}, in a file of any
      * format. Every repetition in the pattern is bounded, so the search takes linear time.
      */
-    private static final Pattern WRITE = Pattern.compile(
+    private static final PrefixedPattern WRITE = new PrefixedPattern(
             "(?i)\\b(?:update(?=\\s(?<joined>[^;]{1,200}?)\\sset\\s)|(?!update)(?:" + Verbs.COMMON_WRITES.beforeTable()
-                    + "))" + "\\s{1,80}+(?:only\\s{1,80}+)?[\\p{L}\\w$%{}.\"`\\[\\]\\\\]{1,200}+");
+                    + "))" + "\\s{1,80}+(?:only\\s{1,80}+)?[\\p{L}\\w$%{}.\"`\\[\\]\\\\]{1,200}+",
+            Verbs.COMMON_WRITES.toArray());
 
     /** How many characters of a possible statement are examined to tell SQL from English, such as a button label. */
     private static final int SAMPLE = 400;
@@ -95,8 +97,10 @@ public final class UnreadPartCheck {
         boolean mayWrite = part.kind() == UnreadPart.Kind.TARGETED
                 ? namesProtectedTable(part.content())
                 : part.kind().isForDatabase();
-        Matcher write = WRITE.matcher(part.content());
-        while (write.find()) {
+        Optional<Matcher> next = WRITE.find(part.content(), 0);
+        while (next.isPresent()) {
+            Matcher write = next.get();
+            next = WRITE.find(part.content(), write.end());
             CharSequence head = part.content().subSequence(write.start(), Math.max(write.end(), write.end("joined")));
             Set<DeclaredTable> declared = WriteMentions.in(
                             List.of(QUALIFIER.matcher(head).replaceAll(" ")), tables::named)

@@ -54,11 +54,17 @@ public record DocumentNode(
      * (ignoring case), or else from the text of the first child element with this name.
      */
     public Optional<SqlText> sql(String wanted) {
-        return attributes.entrySet().stream()
-                .filter(entry -> entry.getKey().equalsIgnoreCase(wanted))
-                .findFirst()
-                .map(Map.Entry::getValue)
-                .or(() -> children(wanted).stream().findFirst().map(DocumentNode::text));
+        for (Map.Entry<String, SqlText> attribute : attributes.entrySet()) {
+            if (attribute.getKey().equalsIgnoreCase(wanted)) {
+                return Optional.of(attribute.getValue());
+            }
+        }
+        for (DocumentNode child : children) {
+            if (child.name.equals(wanted)) {
+                return Optional.of(child.text);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the result of {@link #sql} as a string without surrounding whitespace, or empty if it is blank. */

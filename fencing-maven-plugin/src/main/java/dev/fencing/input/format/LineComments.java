@@ -1,6 +1,7 @@
 package dev.fencing.input.format;
 
 import dev.fencing.sql.Chars;
+import dev.fencing.sql.PrefixedPattern;
 import dev.fencing.sql.SqlText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +22,7 @@ public final class LineComments {
 
     private static final Pattern FILE_ALLOWANCE = Pattern.compile(
             "(?im)^[ \\t]*+(?:<[!#]--|--|#|//|/?\\*++|;++|::|@?rem\\b)[ \\t]*+(fencing:allow-file[^\\r\\n]*+)");
+    private static final PrefixedPattern DIRECTIVE = new PrefixedPattern("(?i)fencing:", "fencing");
     private static final int HEADER_CHARACTERS = 8_192;
 
     private LineComments() {}
@@ -31,7 +33,12 @@ public final class LineComments {
      */
     public static SqlText header(CharSequence text) {
         SqlText.Builder comments = SqlText.builder();
-        Matcher line = FILE_ALLOWANCE.matcher(text).region(0, Math.min(text.length(), HEADER_CHARACTERS));
+        String head =
+                text.subSequence(0, Math.min(text.length(), HEADER_CHARACTERS)).toString();
+        if (!DIRECTIVE.occursIn(head)) {
+            return comments.build();
+        }
+        Matcher line = FILE_ALLOWANCE.matcher(head);
         while (line.find()) {
             int start = line.start()
                     + line.group().length()

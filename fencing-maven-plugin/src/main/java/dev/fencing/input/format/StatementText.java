@@ -1,6 +1,7 @@
 package dev.fencing.input.format;
 
 import dev.fencing.rule.classify.Sentences;
+import dev.fencing.sql.PrefixedPattern;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Verbs;
 import java.util.regex.Matcher;
@@ -12,8 +13,8 @@ import java.util.regex.Pattern;
  */
 public final class StatementText {
 
-    private static final Pattern VERB = Pattern.compile(
-            "[udimrtcl](?:pdate|elete|nsert|erge|eplace|runcate|opy|oad|psert)\\b", Pattern.CASE_INSENSITIVE);
+    private static final PrefixedPattern VERB =
+            new PrefixedPattern("(?i)(?:" + Verbs.WRITES.alternatives() + ")\\b", Verbs.WRITES.toArray());
 
     private static final Pattern LINE = Pattern.compile(
             "^[ \\t]*+(?:" + Verbs.COMMON_WRITES.and("WITH").alternatives() + ")\\b",
@@ -28,7 +29,7 @@ public final class StatementText {
      * Whether a text contains a keyword such as {@code UPDATE} or {@code DELETE}. This cheap test rules out most texts.
      */
     public static boolean mayWrite(CharSequence text) {
-        return VERB.matcher(text).find();
+        return VERB.occursIn(text);
     }
 
     /**
@@ -44,7 +45,8 @@ public final class StatementText {
     /** Whether a text is SQL that writes to a table, as opposed to prose that contains a word such as "update". */
     public static boolean isWrite(SqlText text, DialectChoice dialects, String path) {
         return mayWrite(text.text())
-                && mayWrite(PLACEHOLDER.matcher(text.text()).replaceAll("?"))
+                && (!text.text().contains("${")
+                        || mayWrite(PLACEHOLDER.matcher(text.text()).replaceAll("?")))
                 && Sentences.containsWrite(text, dialects.of(path, text));
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.input.format;
 import dev.fencing.sql.SqlText;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -57,6 +58,9 @@ public final class XmlEntities {
      * At most one is returned for each position in the original file.
      */
     public static Collection<SqlText> unresolved(SqlText expanded) {
+        if (expanded.text().indexOf('&') < 0) {
+            return List.of();
+        }
         Map<Integer, SqlText> references = new TreeMap<>();
         MARKUP.matcher(expanded.text())
                 .results()

@@ -16,7 +16,7 @@ final class YamlPositions {
 
     YamlPositions(String text) {
         this.text = text;
-        boolean hasSurrogates = text.chars().anyMatch(c -> Character.isHighSurrogate((char) c));
+        boolean hasSurrogates = text.codePointCount(0, text.length()) < text.length();
         this.offsets = hasSurrogates ? offsets(text) : new int[0];
     }
 

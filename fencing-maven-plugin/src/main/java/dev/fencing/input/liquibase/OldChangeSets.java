@@ -218,9 +218,15 @@ final class OldChangeSets {
 
     /** Makes a name one word, which means the same in every encoding and holds no property. */
     private static String escaped(String name) {
-        return name.chars()
-                .mapToObj(c ->
-                        c > ' ' && c <= '~' && "%$@".indexOf(c) < 0 ? Character.toString(c) : "%%%04X".formatted(c))
-                .collect(Collectors.joining());
+        StringBuilder word = new StringBuilder();
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (c > ' ' && c <= '~' && "%$@".indexOf(c) < 0) {
+                word.append(c);
+            } else {
+                word.append("%%%04X".formatted((int) c));
+            }
+        }
+        return word.toString();
     }
 }

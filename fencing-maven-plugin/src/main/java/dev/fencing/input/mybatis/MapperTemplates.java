@@ -5,6 +5,7 @@ import dev.fencing.input.file.Region;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.rule.message.SwitchedOff;
+import dev.fencing.sql.PrefixedPattern;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,8 +15,8 @@ import java.util.regex.Pattern;
  */
 public final class MapperTemplates {
 
-    private static final Pattern NAMESPACE =
-            Pattern.compile("<(?:mapper|sqlMap)\\s++namespace\\s*+=\\s*+\"([^\"]{1,500}+)\"");
+    private static final PrefixedPattern NAMESPACE =
+            new PrefixedPattern("<(?:mapper|sqlMap)\\s++namespace\\s*+=\\s*+\"([^\"]{1,500}+)\"", "<mapper", "<sqlMap");
 
     /** The expressions of FreeMarker, Velocity, Beetl, Enjoy, Mustache and JSP. */
     private static final Pattern EXPRESSION =
@@ -28,8 +29,8 @@ public final class MapperTemplates {
      * the interface is a class of the sources.
      */
     public static boolean isOne(TextFile file) {
-        Matcher namespace = NAMESPACE.matcher(file.chars());
-        if (!namespace.find()) {
+        Matcher namespace = NAMESPACE.find(file.chars(), 0).orElse(null);
+        if (namespace == null) {
             return false;
         }
         String name = EXPRESSION.matcher(namespace.group(1)).replaceAll("*");

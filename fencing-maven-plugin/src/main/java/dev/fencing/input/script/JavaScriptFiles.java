@@ -1,8 +1,11 @@
 package dev.fencing.input.script;
 
 import dev.fencing.input.format.TextFile;
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.PrefixedPattern;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Separates the JavaScript that may use a database from front-end code, which most JavaScript in a Java project is. */
@@ -16,8 +19,8 @@ public final class JavaScriptFiles {
 
     private static final Pattern BUNDLE = Pattern.compile("[.-](?:min|bundle|chunk)\\.js$");
 
-    private static final Pattern DRIVER =
-            Pattern.compile("(?:require\\(|from )['\"]@?(?:pg|mysql2?|mssql|knex|sequelize|typeorm|prisma)\\b");
+    private static final PrefixedPattern DRIVER = new PrefixedPattern(
+            "(?:require\\(|from )['\"]@?(?:pg|mysql2?|mssql|knex|sequelize|typeorm|prisma)\\b", "require", "from");
 
     /**
      * Matches a line of a block comment, or a line comment. One with a quote is kept, because it may be part of a
@@ -38,11 +41,39 @@ public final class JavaScriptFiles {
         return hasExtension(file.extension())
                 && (SERVED.stream().anyMatch(path::contains)
                         || BUNDLE.matcher(path).find())
-                && !DRIVER.matcher(file.chars()).find();
+                && !DRIVER.occursIn(file.chars());
     }
 
     /** Returns the text without the comments that can be recognised without parsing it. */
     public static String code(TextFile file) {
-        return COMMENT.matcher(file.chars()).replaceAll("");
+        Chars text = file.chars();
+        Matcher comment = COMMENT.matcher(text).useTransparentBounds(true).useAnchoringBounds(false);
+        StringBuilder code = new StringBuilder(text.length());
+        for (int start = 0; start < text.length(); ) {
+            int lineFeed = text.indexOf('\n', start);
+            int end = lineFeed < 0 ? text.length() : lineFeed;
+            comment.region(commentAtEarliest(text, start, end), end);
+            while (comment.find()) {
+                code.append(text.substring(start, comment.start()));
+                start = comment.end();
+            }
+            code.append(text.substring(start, Math.min(end + 1, text.length())));
+            start = end + 1;
+        }
+        return code.toString();
+    }
+
+    /** A comment has a slash or a star, and follows the last quote of its line. Searching all text would be slow. */
+    private static int commentAtEarliest(Chars text, int start, int end) {
+        boolean hasMark = false;
+        int at = end;
+        for (; at > start; at--) {
+            char c = text.charAt(at - 1);
+            if (c == '"' || c == '\'' || c == '`') {
+                break;
+            }
+            hasMark |= c == '/' || c == '*';
+        }
+        return hasMark ? at : end;
     }
 }

@@ -3,13 +3,16 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -23,11 +26,30 @@ import java.util.stream.Stream;
  */
 record KeyFunctions(CallGraph graph) {
 
+    private record Stateful(Fixpoint<Member, Boolean> methods) {}
+
     /** Whether two calls with the same operands may give different values. */
     boolean mayVary(TypedBody body, Expression.Call call) {
         return body.targets(call).isEmpty()
                 ? Callbacks.givesNextValue(call.name())
-                : withCallees(body, call).anyMatch(KeyFunctions::usesState);
+                : body.targetsWithBody(call).stream().anyMatch(this::reachesState);
+    }
+
+    private boolean reachesState(Member method) {
+        return graph.module()
+                .shared(
+                        Stateful.class,
+                        "",
+                        () -> new Stateful(new Fixpoint<>(each -> Set.of(
+                                usesState(graph.body(each)) || callees(each).anyMatch(this::reachesState)))))
+                .methods()
+                .get(method)
+                .contains(true);
+    }
+
+    private Stream<Member> callees(Member method) {
+        TypedBody body = graph.body(method);
+        return body.syntax().calls().stream().flatMap(each -> body.targetsWithBody(each).stream());
     }
 
     /** Whether the result of a static method or a helper may lack elements of a collection among its arguments. */
@@ -41,11 +63,7 @@ record KeyFunctions(CallGraph graph) {
     }
 
     private Stream<TypedBody> withCallees(TypedBody body, Expression.Call call) {
-        return Worklist.closure(
-                        body.targetsWithBody(call),
-                        next -> graph.body(next).syntax().calls().stream()
-                                .flatMap(each -> graph.body(next).targetsWithBody(each).stream()))
-                .stream()
+        return Worklist.closure(body.targetsWithBody(call), this::callees).stream()
                 .map(graph::body);
     }
 

@@ -12,6 +12,7 @@ import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,8 @@ public final class StoredRecords {
 
     private static final List<String> BASES =
             List.of(ANY, "org.jooq.impl.UpdatableRecordImpl", "org.jooq.TableRecord", "org.jooq.impl.TableRecordImpl");
+
+    private static final Pattern RETURNS_SAME = Pattern.compile("copy|original|with|(set|value)\\w+");
 
     private StoredRecords() {}
 
@@ -50,7 +53,7 @@ public final class StoredRecords {
 
     /** Whether a method of a record returns that record or a copy of it. */
     public static boolean returnsSame(String method) {
-        return method.matches("copy|original|with|(set|value)\\w+");
+        return RETURNS_SAME.matcher(method).matches();
     }
 
     /** Whether a type is a record, or is missing and named like one. */

@@ -1,0 +1,56 @@
+package dev.fencing.sql;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A regular expression for searching whole files. {@link Matcher#find} tries its pattern at every character, while this
+ * tries it only where a match can begin. This type is internal.
+ */
+public final class PrefixedPattern {
+
+    private static final int LENGTH = 3;
+    private static final int MASK = (1 << 15) - 1;
+
+    private final Pattern pattern;
+    private final boolean[] mayBegin = new boolean[MASK + 1];
+
+    /**
+     * Compiles a pattern whose every match begins with one of the prefixes, in any case. Each has at least three ASCII
+     * characters.
+     */
+    public PrefixedPattern(String regex, String... prefixes) {
+        this.pattern = Pattern.compile(regex);
+        for (String prefix : prefixes) {
+            mayBegin[prefix.substring(0, LENGTH).chars().reduce(0, PrefixedPattern::roll)] = true;
+        }
+    }
+
+    public boolean occursIn(CharSequence text) {
+        return find(text, 0).isPresent();
+    }
+
+    /** Returns the first match that begins at or after a position. */
+    public Optional<Matcher> find(CharSequence text, int from) {
+        Matcher matcher = null;
+        for (int at = from, end = text.length(), hash = 0; at < end; at++) {
+            hash = roll(hash, text.charAt(at));
+            int start = at + 1 - LENGTH;
+            if (mayBegin[hash] && start >= from) {
+                if (matcher == null) {
+                    matcher = pattern.matcher(text).useTransparentBounds(true).useAnchoringBounds(false);
+                }
+                if (matcher.region(start, end).lookingAt()) {
+                    return Optional.of(matcher);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Keeps five bits of each of the last three characters, which do not depend on a letter's case. */
+    private static int roll(int hash, int next) {
+        return ((hash << 5) | (next & 31)) & MASK;
+    }
+}
