@@ -96,9 +96,10 @@ final class LibraryClasses extends ForwardingJavaFileManager<JavaFileManager> {
                 .map(each -> new CompiledClass(each, name));
     }
 
-    /** Returns the classes of all folders, and of the jars that were compiled with the checks. */
-    Stream<CompiledClass> ofApplication() {
+    /** Returns the classes of those entries that are folders, or jars that were compiled with the checks. */
+    Stream<CompiledClass> ofApplication(List<Path> entries) {
         return libraries.stream()
+                .filter(each -> entries.contains(each.path()))
                 .filter(each -> each.jar().isEmpty() || has(each, TableIndex.PATH))
                 .flatMap(each -> names(each, "", true).stream().map(name -> new CompiledClass(each, name)));
     }

@@ -81,7 +81,7 @@ public final class ProjectClassPath implements AutoCloseable {
         LibraryClasses classes = new LibraryClasses(manager, manager.getLocationAsPaths(StandardLocation.CLASS_PATH));
         files = Optional.of(classes);
         Set<String> names = new HashSet<>();
-        classes.ofApplication().forEach(each -> scan(each, names));
+        classes.ofApplication(entries).forEach(each -> scan(each, names));
         // javac needs a compilation unit before it looks up classes.
         JavaFileObject empty =
                 new SimpleJavaFileObject(URI.create("string:///Empty.java"), JavaFileObject.Kind.SOURCE) {
