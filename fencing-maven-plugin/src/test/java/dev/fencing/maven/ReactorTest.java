@@ -9,6 +9,7 @@ import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.ModuleConfig.Role;
 import dev.fencing.driver.TableIndexes;
 import dev.fencing.input.file.Project;
+import dev.fencing.process.Analysis;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.io.IOException;
@@ -284,7 +285,8 @@ final class ReactorTest {
             ModulePom.Tables own = pom.pluginTables(none).get(0);
             boolean isChecked = module.equals(project);
             TableIndexes others = isChecked
-                    ? new BuildDeclarations(reactor, module, pom.tableGroup(none), none, warnings::add)
+                    ? new BuildDeclarations(
+                                    reactor, Analysis.inThisJvm(), module, pom.tableGroup(none), none, warnings::add)
                             .addTo(TableIndexes.none(), own)
                     : TableIndexes.none();
             CheckConfig config = CheckConfig.in(folder)
