@@ -56,7 +56,10 @@ public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
                 Tracked.UNKNOWN);
     }
 
-    /** {@code written} has the expressions of which one gives the epoch. */
+    /**
+     * {@code written} has the expressions of which one gives the epoch. An untraced value may have any claim of
+     * {@code otherwise}.
+     */
     private Set<ClaimId> ofValues(Collection<Tracked> key, Tracked epoch, Stream<Mention> written, Tracked otherwise) {
         boolean isOtherPart = epoch.epoch()
                 && epoch.claim().isPresent()
@@ -72,7 +75,9 @@ public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
                 || values.stream().anyMatch(each -> each.constant().isKnown())) {
             return Set.of();
         }
-        Set<ClaimId> claims = ofOneJob(Tracked.from(values).claims().isEmpty() ? otherwise : Tracked.from(values));
+        Set<ClaimId> claims = ofOneJob(Tracked.from(values.stream()
+                .map(each -> each.claims().isEmpty() ? otherwise : each)
+                .toList()));
         return !claims.isEmpty()
                         && written.anyMatch(each -> model.assumptions().grant(UntracedEpoch.doubtsAbout(each, model)))
                 ? claims
