@@ -23,6 +23,7 @@
         <module>fencing-annotations</module>
         <module>fencing-checker</module>
         <module>runtime-core</module>
+        <module>fencing-testing</module>
         <module>test-fixtures/parent</module>
         <module>test-fixtures/support</module>
         <module>test-fixtures/runtime</module>
@@ -114,6 +115,11 @@
             <dependency>
                 <groupId>dev.fencing</groupId>
                 <artifactId>fencing-checker</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.fencing</groupId>
+                <artifactId>fencing-testing</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

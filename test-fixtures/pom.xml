@@ -37,6 +37,10 @@
         </dependency>
         <dependency>
             <groupId>dev.fencing</groupId>
+            <artifactId>fencing-testing</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.fencing</groupId>
             <artifactId>fencing-runtime-core</artifactId>
         </dependency>
         <dependency>

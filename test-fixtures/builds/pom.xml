@@ -24,6 +24,10 @@
     <dependencies>
         <dependency>
             <groupId>dev.fencing</groupId>
+            <artifactId>fencing-testing</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.fencing</groupId>
             <artifactId>fencing-runtime-core</artifactId>
         </dependency>
         <dependency>
@@ -129,7 +133,7 @@
                         </configuration>
                         <executions>
                             <execution>
-                                <!-- The three guides, copied from their pages into empty projects. -->
+                                <!-- The guides, copied from their pages into empty projects. -->
                                 <id>guides</id>
                                 <goals>
                                     <goal>run</goal>

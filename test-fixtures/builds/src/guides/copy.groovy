@@ -24,10 +24,13 @@ def writeJava = { String sourceSet, String code ->
     write("src/$sourceSet/java/shop/${name}.java", "package shop;\n$header$code")
 }
 
-def hasOwnClaims = basedir.name == 'claim-tables'
+def hasOwnClaims = basedir.name in ['claim-tables', 'takeover-test']
 def setUp = hasOwnClaims
         ? blocks('claim-tables', '1. ', 'xml') + blocks('../README', 'Three ways', 'xml')
         : blocks('getting-started', '1. ', 'xml')
+if (basedir.name == 'takeover-test') {
+    setUp += blocks('takeover-test', '# ', 'xml')
+}
 assert setUp.every { it.startsWith('<dependency>') || it.startsWith('<plugin>') }
 def pom = new File(basedir, 'pom.xml')
 pom.text = pom.text
@@ -48,6 +51,23 @@ if (basedir.name == 'getting-started') {
     write('src/main/resources/db/migration/V1__shop.sql', blocks('getting-started', '2. ', 'sql').join())
     blocks('getting-started', '2. ', 'java').each { writeJava('main', it) }
     blocks('getting-started', '4. ', 'java').each { writeJava('test', it) }
+} else if (basedir.name == 'takeover-test') {
+    imports += '''
+        jakarta.persistence.* java.time.Instant org.springframework.data.jpa.repository.*
+        org.springframework.data.jpa.repository.Query'''.tokenize()
+    testImports.remove('dev.fencing.runtime.testing.TestClaims')
+    testImports += ['dev.fencing.testing.*', 'static org.mockito.Mockito.*', 'org.springframework.test.context.bean.override.mockito.MockitoBean']
+    // The guide's worker records no failure, so it gets a path that does.
+    def work = 'long total = prices.total(job.id);'
+    def service = (new File(docs, 'claim-tables.md').getText('UTF-8') =~ /(?ms)^```java\n(.*?)^```/).collect { it[1] }.join()
+    assert service.contains(work)
+    writeJava('main', service.replace(work, 'long total; try { total = prices.total(job.id); } catch (IllegalStateException e) { billing.complete(job.id, job.leaseEpoch, -1); throw e; }')
+            + 'interface Prices { long total(long id); }')
+    write('src/main/resources/application.properties', 'spring.jpa.hibernate.ddl-auto=none')
+    write('src/main/resources/schema.sql', '''
+        CREATE TABLE jobs (id BIGINT AUTO_INCREMENT PRIMARY KEY, status VARCHAR(16), lease_expires_at TIMESTAMP WITH TIME ZONE, lease_epoch BIGINT DEFAULT 0);
+        CREATE TABLE invoice (job_id BIGINT PRIMARY KEY, total BIGINT);''')
+    writeJava('test', blocks('takeover-test', 'An example', 'java')[0].trim()[0..-2] + blocks('takeover-test', 'Test the failure', 'java')[0] + '}')
 } else if (hasOwnClaims) {
     // ClaimGuideTest runs the guide's JPA code. This is the reference's, with the statement that guards need.
     def present = (new File(docs, 'guards.md').getText('UTF-8') =~ /`(SELECT set_config\('fencing.epoch'.*?)`/)[0][1]

@@ -52,6 +52,12 @@
             <artifactId>spring-boot-starter-test</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>dev.fencing</groupId>
+            <artifactId>fencing-testing</artifactId>
+            <version>@project.version@</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -9,6 +9,7 @@ def modules = [
     'fencing-annotations': suffixes,
     'fencing-checker': suffixes,
     'fencing-runtime-core': suffixes,
+    'fencing-testing': suffixes,
     'fencing-maven-plugin': suffixes + '-cli.jar',
     'fencing-gradle-plugin': suffixes,
     'dev.fencing.gradle.plugin': ['.pom'],

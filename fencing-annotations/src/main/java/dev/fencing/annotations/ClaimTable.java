@@ -23,7 +23,7 @@ import java.lang.annotation.Target;
  * <p>Put it on any class, record, interface or package. It applies to the whole module and to every dependent module.
  */
 @Documented
-@Retention(RetentionPolicy.CLASS)
+@Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.PACKAGE})
 @Repeatable(ClaimTable.Tables.class)
 public @interface ClaimTable {
@@ -71,7 +71,7 @@ public @interface ClaimTable {
 
     /** The container for repeated {@link ClaimTable} annotations. */
     @Documented
-    @Retention(RetentionPolicy.CLASS)
+    @Retention(RetentionPolicy.RUNTIME)
     @Target({ElementType.TYPE, ElementType.PACKAGE})
     @interface Tables {
 

@@ -45,6 +45,7 @@ public final class HelpPage {
             "scheduled-jobs",
             "spring",
             "survey",
+            "takeover-test",
             "upgrading");
 
     /** Released page names, and the guide that has taken in each page. */

@@ -37,7 +37,8 @@ public final class SurveyReport {
                             table.advice(LISTED_STATEMENTS).stream(),
                             table.faults().stream().limit(LISTED_STATEMENTS),
                             more("", table.faults().size() - LISTED_STATEMENTS, "more statement").stream(),
-                            alsoWritten(survey, table, LISTED_STATEMENTS))
+                            alsoWritten(survey, table, LISTED_STATEMENTS),
+                            table.test())
                     .flatMap(each -> each)
                     .forEach(line -> lines.add("  " + line));
         });
@@ -187,7 +188,7 @@ public final class SurveyReport {
                             table,
                             Stream.concat(
                                             table.advice(Integer.MAX_VALUE).stream(),
-                                            alsoWritten(survey, table, Integer.MAX_VALUE))
+                                            Stream.concat(alsoWritten(survey, table, Integer.MAX_VALUE), table.test()))
                                     .toList()))
                     .toList();
         }

@@ -159,6 +159,31 @@ public record SurveyedJobTable(
         return lines;
     }
 
+    /**
+     * Returns the takeover test, with the names that are known. Without a takeover by a lease, it could show nothing.
+     */
+    Stream<String> test() {
+        String reaper = statements.stream()
+                .filter(each -> each.step().role().equals(InferredTable.Role.REAPER.label())
+                        && !each.method().isEmpty())
+                .findFirst()
+                .map(each -> ".reaper(" + call(each.method()) + ")")
+                .orElse("");
+        return Stream.of("test it (see the page takeover-test): takeover.of(" + Survey.quoted(name()) + ", "
+                        + Survey.quoted(table.leaseColumn()) + ").enqueue(() -> …).worker("
+                        + workers.stream()
+                                .sorted()
+                                .findFirst()
+                                .map(SurveyedJobTable::call)
+                                .orElse("() -> …") + ")" + reaper + ".verify();")
+                .filter(any -> table.hasLease() && takeover != InferredTable.Takeover.ROW_STAYS_LOCKED);
+    }
+
+    /** Turns {@code Poller.poll} into {@code poller::poll}. */
+    private static String call(String method) {
+        return Character.toLowerCase(method.charAt(0)) + method.substring(1).replace(".", "::");
+    }
+
     /** Returns the annotation to paste. */
     public String declaration() {
         return Stream.of(

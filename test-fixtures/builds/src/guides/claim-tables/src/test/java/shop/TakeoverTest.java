@@ -3,8 +3,9 @@ package shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.testing.EnableTakeover;
+import dev.fencing.testing.Takeover;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.util.List;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
@@ -12,40 +13,36 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Runs the reference's code through a takeover and a cancellation, without guards and then with them. */
+@EnableTakeover
 class TakeoverTest {
 
     @Test
     void onlyTheCurrentHolderBills() throws Exception {
         try (var server = EmbeddedPostgres.start();
                 var shop = SpringApplication.run(
-                        Shop.class,
-                        "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"),
-                        "--spring.flyway.target=1")) {
+                        new Class<?>[] {Shop.class, TakeoverTest.class},
+                        new String[] {
+                            "--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"),
+                            "--spring.flyway.target=1"
+                        })) {
             JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
-            takeOverAndCancel(shop, 1, 2);
-            assertThat(jdbc.update("DELETE FROM invoice")).isOne();
+            takeOverAndCancel(shop);
+            assertThat(jdbc.update("DELETE FROM invoice")).isPositive();
 
             Flyway.configure().dataSource(jdbc.getDataSource()).load().migrate();
-            takeOverAndCancel(shop, 3, 4);
+            takeOverAndCancel(shop);
             assertThatThrownBy(() -> jdbc.update("DELETE FROM invoice")).hasStackTraceContaining("Fenced out");
         }
     }
 
-    private static void takeOverAndCancel(ApplicationContext shop, long takenOver, long cancelled) {
+    private static void takeOverAndCancel(ApplicationContext shop) {
         JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
-        Jobs jobs = shop.getBean(Jobs.class);
-        jdbc.update("INSERT INTO jobs (id) VALUES (?), (?)", takenOver, cancelled);
-        List<Jobs.Job> paused = List.of(jobs.claim().orElseThrow(), jobs.claim().orElseThrow());
-
-        jdbc.update("UPDATE jobs SET status = 'cancelled' WHERE id = ?", cancelled);
-        jdbc.update("UPDATE jobs SET lease_expires_at = '2000-01-01'");
-        shop.getBean(Billing.class).bill(jobs.claim().orElseThrow(), 100);
-        for (Jobs.Job job : paused) {
-            assertThatThrownBy(() -> shop.getBean(Billing.class).bill(job, 999)).hasMessageContaining("another worker");
-        }
-
-        assertThat(jobs.claim()).isEmpty();
-        assertThat(jdbc.queryForList("SELECT job_id || ' ' || total FROM invoice", String.class))
-                .containsExactly(takenOver + " 100");
+        Billing billing = shop.getBean(Billing.class);
+        shop.getBean(Takeover.class)
+                .of(Jobs.class)
+                .enqueue(() -> jdbc.update("INSERT INTO jobs (id) SELECT coalesce(max(job_id), 0) + 1 FROM invoice"))
+                .worker(() -> shop.getBean(Jobs.class).claim().ifPresent(job -> billing.bill(job, 100)))
+                .cancel(() -> jdbc.update("UPDATE jobs SET status = 'cancelled'"))
+                .verify();
     }
 }
