@@ -18,7 +18,7 @@ final class Replay {
     }
 
     /** The steps of the undisturbed worker, and how many of them it has taken when its claim has committed. */
-    record Path(List<Step> steps, int claim) {}
+    record Path(List<Step> steps, int claim, int changesOfJob) {}
 
     private static final long LINGER_MILLIS = 250;
 
@@ -65,7 +65,7 @@ final class Replay {
                     "The undisturbed worker does not finish its job, which can be claimed again. If that is intended, add mayRunAgain()."
                             + story);
         }
-        return new Path(List.copyOf(a.steps), claim.stepsSoFar());
+        return new Path(List.copyOf(a.steps), claim.stepsSoFar(), changesFromClaim(a, claim::equals));
     }
 
     /** Runs A up to one of its steps. */
@@ -144,7 +144,7 @@ final class Replay {
     }
 
     private Outcome disturb(Schedule schedule) throws SQLException {
-        if (schedule != Schedule.CANCEL) {
+        if (!schedule.equals(Schedule.CANCEL)) {
             if (!lease.expire()) {
                 return Outcome.BLOCKED;
             }
@@ -163,7 +163,11 @@ final class Replay {
         // B pauses before the step after its claim, so that it first changes any memory that it shares with A.
         Predicate<Actor> hasClaimed = b -> b.commits.stream().anyMatch(this::renewsLease);
         return play(
-                round.add("B", scenario.successor(), hasClaimed.and(any -> schedule == Schedule.B_CLAIMS)), hasClaimed);
+                round.add(
+                        "B",
+                        scenario.successor(),
+                        b -> changesFromClaim(b, this::renewsLease) >= schedule.changesOfB()),
+                hasClaimed);
     }
 
     private Outcome play(Actor actor, Predicate<Actor> hasTaken) throws SQLException {
@@ -200,9 +204,19 @@ final class Replay {
         return withLease(commit).anyMatch(each -> each.columns().contains(lease.column()));
     }
 
+    private int changesFromClaim(Actor actor, Predicate<Actor.Commit> isClaim) {
+        return (int) actor.commits.stream()
+                .dropWhile(isClaim.negate())
+                .filter(this::changesJob)
+                .count();
+    }
+
     private boolean hasChangedJob(Actor actor) {
-        return actor.commits.stream()
-                .flatMap(each -> each.changes().stream())
+        return actor.commits.stream().anyMatch(this::changesJob);
+    }
+
+    private boolean changesJob(Actor.Commit commit) {
+        return commit.changes().stream()
                 .anyMatch(each -> each.table().equals(jobs) && each.key().equals(round.job()));
     }
 

@@ -2,7 +2,7 @@ package dev.fencing.testing;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +27,7 @@ final class Verification {
     private final Scenario scenario;
     private final Observer observer;
     private final Lease lease;
-    private final Map<Schedule, Integer> covered = new EnumMap<>(Schedule.class);
+    private final Map<String, Integer> covered = new LinkedHashMap<>();
     private boolean hasCancelledHeldJob;
 
     private Verification(Watcher watcher, Scenario scenario, Observer observer) throws SQLException {
@@ -65,9 +65,9 @@ final class Verification {
         // The usual fault comes first. The points before the claim show two workers that both claim.
         for (int point : IntStream.concat(IntStream.range(path.claim(), steps), IntStream.range(1, path.claim()))
                 .toArray()) {
-            for (Schedule schedule : Schedule.values()) {
+            for (Schedule schedule : Schedule.all(path.changesOfJob())) {
                 // Before its claim, A may rightly take a job that B has given back.
-                boolean isMoot = schedule == Schedule.B_FINISHES && point < path.claim() && scenario.mayRunAgain();
+                boolean isMoot = schedule.equals(Schedule.B_FINISHES) && point < path.claim() && scenario.mayRunAgain();
                 if (!isMoot && (!schedule.cancels() || scenario.cancel().isPresent())) {
                     tryAt(path, point, schedule);
                 }
@@ -89,7 +89,7 @@ final class Verification {
         return "Takeover test passed: a worker of " + steps + " steps changed none of " + observer.comparedTables()
                 + " tables after "
                 + covered.entrySet().stream()
-                        .map(each -> each.getKey().words + " (" + each.getValue() + " replays)")
+                        .map(each -> each.getKey() + " (" + each.getValue() + " replays)")
                         .collect(Collectors.joining(", or "))
                 + "." + (scenario.ignored().isEmpty() ? "" : " Ignored: " + String.join(", ", scenario.ignored()) + ".")
                 + " This covers one path for one job of " + scenario.table()
@@ -99,7 +99,7 @@ final class Verification {
     private void tryAt(Replay.Path path, int point, Schedule schedule) throws SQLException {
         Result plain = replay(path, point, schedule, 0, 0);
         List<Result> all = new ArrayList<>(List.of(plain));
-        if (schedule == Schedule.B_CLAIMS || plain.outcome() == Replay.Outcome.BLOCKED) {
+        if (schedule.equals(Schedule.B_CLAIMS) || plain.outcome() == Replay.Outcome.BLOCKED) {
             // A lock in one transaction does not protect the write in another, so each session is ended alone.
             for (int session = 0; session < plain.sessions(); session++) {
                 all.add(replay(path, point, schedule, session, session + 1));
@@ -116,9 +116,9 @@ final class Verification {
                     "The job stays locked although A's transactions were ended. Begin them with setAutoCommit(false), on a watched connection."
                             + plain.story());
         } else if (taken > 0) {
-            covered.merge(schedule, taken, Integer::sum);
+            covered.merge(schedule.words(), taken, Integer::sum);
             hasCancelledHeldJob |= schedule.cancels() && point == path.claim();
-        } else if (point == path.claim() && schedule == Schedule.B_CLAIMS) {
+        } else if (point == path.claim() && schedule.equals(Schedule.B_CLAIMS)) {
             throw new Inconclusive(
                     "No worker took the job over when its lease had expired. Add reaper(…) if other code frees it, or successor(…) if a worker keeps"
                             + " a flag in memory. Also make sure that " + lease.column()
