@@ -144,6 +144,31 @@ public final class BodySyntax {
         return steps;
     }
 
+    /**
+     * Returns the call that continues a chain at once: in the same expression, or through a variable at the start of
+     * the next statement.
+     */
+    private Optional<Expression.Call> nextStep(Expression.Call step) {
+        Statement.Local local =
+                initialized(step).filter(each -> uses(each).size() == 1).orElse(null);
+        if (local == null
+                || Containers.collects(step.name())
+                || !(container(local).orElse(null) instanceof Statement.Block block)) {
+            return calledOn(step);
+        }
+        int next = position(block.statements(), local) + 1;
+        return calledOn(uses(local).get(0))
+                .filter(call -> container(lastOfChain(call))
+                        .filter(user -> !(user instanceof Statement.Loop) && position(block.statements(), user) == next)
+                        .isPresent());
+    }
+
+    /** Returns the calls that continue a chain without other code in between. */
+    public Stream<Expression.Call> laterSteps(Expression.Call step) {
+        return Stream.iterate(nextStep(step), Optional::isPresent, each -> each.flatMap(this::nextStep))
+                .map(Optional::orElseThrow);
+    }
+
     /** Whether an expression is no variable, or is the only use of one. */
     public boolean isOnlyUse(Expression name) {
         return variable(name)

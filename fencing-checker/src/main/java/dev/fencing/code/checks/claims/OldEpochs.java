@@ -151,7 +151,10 @@ final class OldEpochs {
                 syntax.container(variable.declaration()).orElse(null) instanceof Statement.Loop loop
                         ? loop.over()
                         : body.containerOfInput(name);
-        last.or(() -> collection).ifPresent(each -> trace(run, each, isEpoch));
+        // The value of a loop's variable is an element, whose collection may be in a variable too.
+        last.map(each -> each instanceof Expression.Element element ? element.array() : each)
+                .or(() -> collection)
+                .ifPresent(each -> trace(run, each, isEpoch));
         syntax.usesOf(name)
                 .flatMap(use ->
                         syntax.parent(use).filter(any -> syntax.consumer(use).isEmpty()).stream())

@@ -183,12 +183,10 @@ record InPlaceCallbacks(Interpreter run) {
                                                     < call.span().end()))
                             .noneMatch(step -> step.name().startsWith("parallel"));
         }
-        Expression.Call last = call.call();
-        while (!PlainCalls.endsStream(last.name())
-                && syntax.consumer(last).isEmpty()
-                && syntax.parent(last).orElse(null) instanceof Expression.Call next) {
-            last = next;
-        }
+        Expression.Call last = Stream.concat(Stream.of(call.call()), syntax.laterSteps(call.call()))
+                .filter(step -> PlainCalls.endsStream(step.name()))
+                .findFirst()
+                .orElse(call.call());
         List<Expression.Call> steps = syntax.steps(last);
         if (!PlainCalls.endsStream(last.name())) {
             return false;

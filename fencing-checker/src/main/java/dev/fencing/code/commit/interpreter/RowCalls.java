@@ -188,8 +188,9 @@ record RowCalls(Interpreter run) {
 
     /** Whether a stream may end without giving each element to this stage. */
     private static boolean maySkip(Invocation call) {
-        return Trees.chain(call.frame().syntax().lastOfChain(call.call())).stream()
-                .filter(step -> step.span().end() > call.span().end())
+        return call.frame()
+                .syntax()
+                .laterSteps(call.call())
                 .anyMatch(step -> !Set.of("filter", "map", "peek", "forEach", "toList", "collect")
                         .contains(step.name()));
     }

@@ -406,17 +406,23 @@ public final class ExecutedSql {
                 });
     }
 
-    /** Whether one expression builds and executes a statement, and binds nothing but the properties of one object. */
+    /**
+     * Whether one chain of calls builds and executes a statement, and binds nothing but the properties of one object.
+     */
     private boolean isOnlySource(Invocation call, SqlUse use, Expression object) {
         TypedBody body = call.body();
-        Span whole = call.span();
+        List<Expression.Call> steps = body.syntax().steps(call.call());
+        boolean isUnbroken = body.syntax().laterSteps(steps.get(0)).count() >= steps.size() - 1;
+        Span whole =
+                isUnbroken ? new Span(steps.get(0).span().start(), call.span().end()) : call.span();
         boolean isOneExpression = whole.contains(object.span()) && whole.contains(use.at());
         if (!graph.isApplication(body.type(object).name()) || !isOneExpression) {
             return false;
         }
-        boolean isConditional = Trees.find(call.call(), Expression.Conditional.class)
+        boolean isConditional = steps.stream()
+                .flatMap(step -> Trees.find(step, Expression.Conditional.class))
                 .anyMatch(each -> each.span().contains(object.span()));
-        Stream<Expression.Call> binders = Trees.chain(call.call()).stream()
+        Stream<Expression.Call> binders = steps.stream()
                 .filter(step -> body.operations(step).stream().anyMatch(Operation.Binds.class::isInstance));
         return !isConditional && binders.count() < 2;
     }
