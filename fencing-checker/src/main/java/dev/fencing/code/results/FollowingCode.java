@@ -30,7 +30,9 @@ public record FollowingCode(
         BodySyntax syntax, Expression call, Predicate<Statement.Loop> isOverJobs, Predicate<Statement> mayThrow) {
 
     /**
-     * @param statements the statements and conditions, which include that of the call only if it may run again
+     * The code that may run after the call.
+ *
+ * @param statements the statements and conditions, which include that of the call only if it may run again
      * @param mayReturn whether the code may end otherwise than with an exception
      * @param result the literal that the code then returns, if it is always the same
      */
