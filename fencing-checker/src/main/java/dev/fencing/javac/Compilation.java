@@ -18,7 +18,6 @@ import com.sun.tools.javac.util.JCDiagnostic;
 import com.sun.tools.javac.util.Log;
 import dev.fencing.baseline.BaselineException;
 import dev.fencing.code.ConfiguredModule;
-import dev.fencing.code.GeneratedRepositories;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
@@ -27,10 +26,12 @@ import dev.fencing.code.classpath.ClassPath;
 import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
+import dev.fencing.code.models.generated.GeneratedRepositories;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.allowance.Explained;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.Naming;
@@ -106,10 +107,10 @@ final class Compilation {
     }
 
     /** Adds the assumptions that would settle a finding which no baseline accepts. */
-    Trial.Explained explained(Finding finding, CompilationUnitTree unit) {
+    Explained explained(Finding finding, CompilationUnitTree unit) {
         return trial.filter(any -> Trial.mayExplain(finding))
                 .flatMap(each -> unlessItFails(unit, () -> each.explain(finding)))
-                .orElse(new Trial.Explained(finding, List.of()));
+                .orElse(new Explained(finding, List.of()));
     }
 
     /** Returns all findings in a file, including suppressed ones. */

@@ -7,6 +7,7 @@ import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.allowance.Explained;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -30,7 +31,7 @@ final class CompilerTrial {
         this.tables = tables;
     }
 
-    Trial.Explained explain(Finding finding) {
+    Explained explain(Finding finding) {
         if (trial == null) {
             Module module = modules.get();
             ProgramIndex index = ConfiguredModule.index(module);

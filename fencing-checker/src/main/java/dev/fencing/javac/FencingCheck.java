@@ -10,11 +10,11 @@ import com.google.errorprone.matchers.Description;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.tools.javac.main.Arguments;
 import com.sun.tools.javac.util.JCDiagnostic.SimpleDiagnosticPosition;
-import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
+import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.allowance.Offer;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +82,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         }
     }
 
-    private Description description(Trial.Explained explained, CharSequence source) {
+    private Description description(Explained explained, CharSequence source) {
         Finding finding = explained.finding();
         Fix fix = edited(finding);
         boolean shown = !fix.isEmpty() && isInOneLine(finding.edits(), source);

@@ -1,6 +1,6 @@
 package dev.fencing.source;
 
-import dev.fencing.code.GeneratedRepositories;
+import dev.fencing.code.models.generated.GeneratedRepositories;
 
 /**
  * A Java source file.

@@ -5,6 +5,8 @@ import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
+import dev.fencing.code.assumptions.Assumptions;
+import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.code.checks.jobs.JobEffects;
 import dev.fencing.code.counters.CounterCheck;
@@ -29,6 +31,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.parse.SqlParser;
@@ -49,8 +52,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -437,7 +442,19 @@ public final class JavaSources {
                                 : "Correct the syntax, or set maven.compiler.release to the file's Java version."));
     }
 
-    public ProgramIndex index() {
+    private ProgramIndex index() {
         return ConfiguredModule.index(module);
+    }
+
+    /** Whether an assumption can have a part in this finding. */
+    public static boolean mayExplain(Finding finding) {
+        return Trial.mayExplain(finding);
+    }
+
+    /** Runs a check with every premise granted, and explains the earlier findings by it. No other check may follow. */
+    public Function<Finding, Explained> trial(
+            List<Finding> before, Supplier<List<Finding>> check, ToIntBiFunction<String, Integer> lines) {
+        Assumptions.of(index()).beginTrial();
+        return new Trial(index(), before, check.get(), lines)::explain;
     }
 }

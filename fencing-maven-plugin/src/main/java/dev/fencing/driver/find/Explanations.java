@@ -1,15 +1,17 @@
 package dev.fencing.driver.find;
 
-import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Severity;
+import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.context.Protocols;
+import dev.fencing.source.JavaSources;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -18,25 +20,26 @@ import java.util.function.Supplier;
  */
 public final class Explanations {
 
-    private final Map<Finding, Supplier<Trial>> trials = new HashMap<>();
-    private final Map<ProgramCheck, Trial> done = new HashMap<>();
+    private final Map<Finding, Supplier<Function<Finding, Explained>>> trials = new HashMap<>();
+    private final Map<ProgramCheck, Function<Finding, Explained>> done = new HashMap<>();
 
     /** Returns whether the program must stay open. */
     public boolean add(ProgramCheck check, Map<LoadedModule, ProgramCheck.Found> found, Optional<Protocols> shared) {
         List<Finding> all = ProgramCheck.findings(found);
         List<Finding> open = all.stream()
-                .filter(each -> check.hasClaimTable() && Trial.mayExplain(each))
+                .filter(each -> check.hasClaimTable() && JavaSources.mayExplain(each))
                 .toList();
         open.forEach(each -> trials.put(each, () -> done.computeIfAbsent(check, key -> check.trial(all, shared))));
         return !open.isEmpty();
     }
 
     public ReportedFinding explained(ReportedFinding reported) {
-        Supplier<Trial> trial = trials.get(reported.fingerprint().finding());
+        Supplier<Function<Finding, Explained>> trial =
+                trials.get(reported.fingerprint().finding());
         if (trial == null || reported.severity() != Severity.ERROR) {
             return reported;
         }
-        Trial.Explained result = trial.get().explain(reported.finding());
+        Explained result = trial.get().apply(reported.finding());
         return new ReportedFinding(
                 result.finding(),
                 reported.severity(),

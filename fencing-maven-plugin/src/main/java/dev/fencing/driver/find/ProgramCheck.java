@@ -1,7 +1,5 @@
 package dev.fencing.driver.find;
 
-import dev.fencing.code.assumptions.Assumptions;
-import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.driver.Progress;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.LoadedModule;
@@ -19,6 +17,7 @@ import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JobStep;
 import dev.fencing.rule.NamedWrite;
+import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.ProtocolSteps;
 import dev.fencing.rule.context.Protocols;
@@ -38,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -148,12 +148,10 @@ public final class ProgramCheck {
     }
 
     /** Checks the program a last time, with every premise granted. */
-    Trial trial(List<Finding> before, Optional<Protocols> shared) {
-        Assumptions.of(sources.index()).beginTrial();
-        return new Trial(
-                sources.index(),
+    Function<Finding, Explained> trial(List<Finding> before, Optional<Protocols> shared) {
+        return sources.trial(
                 before,
-                findings(shared.map(this::run).orElseGet(this::run)),
+                () -> findings(shared.map(this::run).orElseGet(this::run)),
                 new ProtocolView(program, group)::line);
     }
 

@@ -14,6 +14,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
+import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.allowance.Offer;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,9 +33,6 @@ import java.util.stream.Stream;
  * missing.
  */
 public final class Trial {
-
-    /** A finding with its new text, and the assumptions that would settle it. Its rule and place are unchanged. */
-    public record Explained(Finding finding, List<Offer> offers) {}
 
     private static final Set<Rule> OF_PROOFS =
             Set.of(Rule.UnfencedWrite, Rule.UnfencedClaim, Rule.UnfencedAcknowledgement);

@@ -1,4 +1,4 @@
-package dev.fencing.code;
+package dev.fencing.code.models.generated;
 
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
