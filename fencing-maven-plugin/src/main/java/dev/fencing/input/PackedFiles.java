@@ -28,10 +28,10 @@ public final class PackedFiles {
     private PackedFiles() {}
 
     /**
- * Lists the files that are packed although no source of them was read.
- *
- * @param read the paths of the files that the check has read; another plugin may have copied any of them
- */
+     * Lists the files that are packed although no source of them was read.
+     *
+     * @param read the paths of the files that the check has read; another plugin may have copied any of them
+     */
     public static List<String> withoutSource(InputLedger ledger, List<String> read) {
         List<String> found = new ArrayList<>();
         for (Path folder : ledger.project().classes()) {

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plays one {@link Round}: undisturbed, or with worker A paused while others take its job. */
@@ -18,7 +17,7 @@ final class Replay {
     }
 
     /** The steps of the undisturbed worker, and how many of them it has taken when its claim has committed. */
-    record Path(List<Step> steps, int claim, int changesOfJob) {}
+    record Path(List<Step> steps, int claim, int changesOfJob, List<String> tables) {}
 
     private static final long LINGER_MILLIS = 250;
 
@@ -65,7 +64,22 @@ final class Replay {
                     "The undisturbed worker does not finish its job, which can be claimed again. If that is intended, add mayRunAgain()."
                             + story);
         }
-        return new Path(List.copyOf(a.steps), claim.stepsSoFar(), changesFromClaim(a, claim::equals));
+        return new Path(
+                List.copyOf(a.steps), claim.stepsSoFar(), changesFromClaim(a, claim::equals), tablesOf(a.commits));
+    }
+
+    /** A stale write cannot be seen if an earlier round has left the same values. */
+    void requireSameTables(Path path) throws SQLException {
+        round.compareAllTables();
+        Actor a = round.add("A", scenario.worker(), any -> false);
+        round.run(a);
+        for (String table : path.tables()) {
+            if (!tablesOf(a.commits).contains(table)) {
+                throw new Inconclusive(
+                        "The worker has changed " + table
+                                + " at first, but no longer does, so a stale write there would not show. Let enqueue(…) reset that table.");
+            }
+        }
     }
 
     /** Runs A up to one of its steps. */
@@ -116,11 +130,7 @@ final class Replay {
                             .skip(1)
                             .flatMap(each -> each.changes().stream())
                             .toList());
-            String tables = stale.stream()
-                    .flatMap(each -> each.changes().stream())
-                    .map(each -> each.table().name())
-                    .distinct()
-                    .collect(Collectors.joining(" and "));
+            String tables = String.join(", ", tablesOf(stale)).replaceFirst("(.*),", "$1 and");
             throw new AssertionError("Worker A changed " + tables + " after it had lost job " + round.job() + " of "
                     + jobs.name() + (schedule.cancels() ? " to a cancel." : " to worker B.") + story);
         } else if (!hasEnded) {
@@ -227,5 +237,13 @@ final class Replay {
                         && each.after()
                                 .filter(row -> row.containsKey(lease.column()))
                                 .isPresent());
+    }
+
+    private static List<String> tablesOf(List<Actor.Commit> commits) {
+        return commits.stream()
+                .flatMap(each -> each.changes().stream())
+                .map(each -> each.table().name())
+                .distinct()
+                .toList();
     }
 }

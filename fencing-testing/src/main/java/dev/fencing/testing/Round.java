@@ -57,9 +57,9 @@ final class Round implements AutoCloseable {
         synchronized (this) {
             Set<String> jobs = observer.jobKeys();
             if (ofSetUp.stream().anyMatch(Session::hasTransaction) || jobs.isEmpty()) {
-                throw new Inconclusive(
-                        "The set-up has committed no job in " + scenario.table()
-                                + ". If the test runs in a transaction, as with @Transactional or @DataJpaTest, switch that off.");
+                throw new Inconclusive("The set-up has committed no job in " + scenario.table()
+                        + ". If the test runs in a transaction, as with @Transactional or @DataJpaTest, switch that off."
+                        + " If the claim inserts its own row, enqueue one whose lease has expired.");
             } else if (jobs.size() > 1) {
                 throw new Inconclusive(
                         "The set-up must leave exactly one row in " + scenario.table() + ", but has left " + jobs.size()

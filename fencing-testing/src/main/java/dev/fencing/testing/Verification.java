@@ -73,6 +73,9 @@ final class Verification {
                 }
             }
         }
+        try (Round round = new Round(watcher, observer, scenario)) {
+            begin(round).requireSameTables(path);
+        }
         if (scenario.cancel().isPresent() && !hasCancelledHeldJob) {
             throw new Inconclusive(
                     "The cancel has never changed the running job. Let it find the job of each replay, whose key may differ.");

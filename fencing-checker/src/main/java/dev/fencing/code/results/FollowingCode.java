@@ -31,8 +31,8 @@ public record FollowingCode(
 
     /**
      * The code that may run after the call.
- *
- * @param statements the statements and conditions, which include that of the call only if it may run again
+     *
+     * @param statements the statements and conditions, which include that of the call only if it may run again
      * @param mayReturn whether the code may end otherwise than with an exception
      * @param result the literal that the code then returns, if it is always the same
      */

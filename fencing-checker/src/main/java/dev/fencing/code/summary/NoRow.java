@@ -58,9 +58,11 @@ public enum NoRow {
                             .calledOn(call)
                             .filter(next -> next.name().equals("single"))
                             .isPresent();
-            return takesValue && call.arguments().stream().anyMatch(Expression.ClassLiteral.class::isInstance)
-                    ? ZERO
-                    : ANYTHING;
+            return call.arguments().stream()
+                    .filter(each -> takesValue && each instanceof Expression.ClassLiteral)
+                    .map(each -> isFlag(((Expression.ClassLiteral) each).type()) ? FALSE : ZERO)
+                    .findFirst()
+                    .orElse(ANYTHING);
         }
         return switch (EmptyRows.rowsOf(call.name(), mapsEachRow(types, call))) {
             case ALL -> EMPTY;

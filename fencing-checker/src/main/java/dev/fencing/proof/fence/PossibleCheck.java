@@ -130,7 +130,8 @@ public record PossibleCheck(ClaimTable table, Optional<JobRowCheck.Checked> know
     }
 
     /**
-     * Whether a part is the statement itself, or a common table expression that the rest and every other write read.
+     * Whether a part is the statement itself, its only input, or a common table expression that the rest and every
+     * other write read.
      */
     private static boolean decidesOthers(Tokens part, Tokens statement, List<Write> writes) {
         List<Tokens> others = writes.stream()
@@ -139,7 +140,7 @@ public record PossibleCheck(ClaimTable table, Optional<JobRowCheck.Checked> know
                 .toList();
         Optional<WithClause> with = WithClause.at(TokenCursor.of(statement), 0, statement.size());
         Tokens main = mainPart(statement);
-        if (main.start() == part.start() || statement.start() == part.start()) {
+        if (main.start() == part.start() || statement.start() == part.start() || isOnlyInput(part, statement)) {
             return others.isEmpty();
         }
         return with.stream()
@@ -147,6 +148,14 @@ public record PossibleCheck(ClaimTable table, Optional<JobRowCheck.Checked> know
                 .anyMatch(each -> each.query().start() == part.start()
                         && names(main, each.name())
                         && others.stream().allMatch(other -> names(other, each.name())));
+    }
+
+    /** Whether a query is {@code SELECT EXISTS (part)} or {@code SELECT … FROM (part)}. */
+    private static boolean isOnlyInput(Tokens part, Tokens query) {
+        int before = query.is(1, "EXISTS") ? 1 : TokenCursor.of(query).find(0, query.size(), "FROM");
+        return query.is(0, "SELECT")
+                && before + 2 < query.size()
+                && query.part(before + 2, query.size()).start() == part.start();
     }
 
     private static boolean names(Tokens code, String name) {

@@ -222,7 +222,7 @@ public record StatementRole(
                 true);
         Tokens main = PossibleCheck.mainPart(tokens);
         ClaimOutput result = main.is(0, "SELECT")
-                ? main.hasAny("COUNT") ? ClaimOutput.ROW_WITH_COUNT : ClaimOutput.FOUND_ROWS
+                ? main.hasAny("COUNT") || main.is(1, "EXISTS") ? ClaimOutput.ROW_WITH_COUNT : ClaimOutput.FOUND_ROWS
                 : main.hasAny("RETURNING", "OUTPUT") ? ClaimOutput.CHANGED_ROWS : ClaimOutput.COUNT;
         return new StatementRole(
                 Optional.of(assumed),

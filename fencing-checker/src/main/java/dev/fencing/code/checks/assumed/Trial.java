@@ -107,8 +107,7 @@ public final class Trial {
                 .map(each -> new Offer(
                         each.premise().name(),
                         each.member().in().file().path(),
-                        lines.applyAsInt(
-                                each.member().in().file().path(), each.at().start()),
+                        lines.applyAsInt(each.member().in().file().path(), startOf(each)),
                         each.fact(),
                         adviceFor(each.member())))
                 .distinct()
@@ -127,15 +126,19 @@ public final class Trial {
                 offers);
     }
 
-    /** {@code hidden} has the calls that the first check did not judge, because it had rejected their statements. */
+    /**
+     * {@code hidden} has the calls that the first check did not judge, because it had rejected their statements or
+     * epochs.
+     */
     private Set<Doubt> neededBy(Finding finding, List<Assumptions.Reliance> hidden) {
         List<Member> members = membersOf(finding);
         return Stream.concat(
                         assumptions.reliances().stream().filter(each -> isAbout(each, finding)),
                         hidden.stream()
-                                .filter(each -> OF_PROOFS.contains(finding.rule())
-                                        && areRelated(members, List.of(each.member()))
-                                        && !Suppressions.cover(graph.annotations(each.member()), each.rule())))
+                                .filter(each ->
+                                        (OF_PROOFS.contains(finding.rule()) || finding.rule() == Rule.EpochNotFromClaim)
+                                                && areRelated(members, List.of(each.member()))
+                                                && !Suppressions.cover(graph.annotations(each.member()), each.rule())))
                 .flatMap(each -> each.doubts().stream())
                 .filter(each -> assumptions.find(each.premise(), each.member()).isEmpty())
                 .collect(Collectors.toSet());
@@ -202,5 +205,12 @@ public final class Trial {
 
     private static Object placeOf(Finding finding) {
         return List.of(finding.rule(), finding.path(), finding.start(), finding.table());
+    }
+
+    /** A doubt about a whole method is shown at its body, because it may begin with annotations. */
+    private static int startOf(Doubt doubt) {
+        return Math.max(
+                doubt.at().start(),
+                doubt.member().method().body().map(each -> each.span().start()).orElse(0));
     }
 }

@@ -37,10 +37,13 @@ public final class ResultCheck {
             if (!analysis.defects().isEmpty() && last.findBatches(body)) {
                 analysis = ResultAnalysis.of(code, calls);
             }
-            Stream.concat(analysis.defects().stream(), calls.defectsInCallees().stream())
+            List<Defect> own = List.copyOf(analysis.defects());
+            Stream.concat(own.stream(), calls.defectsInCallees().stream())
                     .filter(defect -> !(isDropped(defect) && last.isAt(body, defect.at())))
-                    .filter(defect -> !((isDropped(defect) || isCaught(defect))
-                            && work.isAssumedAbsent(describe(defect, body).rule(), body.file(), defect.at())))
+                    .filter(defect ->
+                            !((isDropped(defect) || isCaught(defect) || (goesOn(defect) && own.contains(defect)))
+                                    && work.isAssumedAbsent(
+                                            describe(defect, body).rule(), body.file(), defect.at())))
                     .map(defect -> describe(defect, body))
                     .forEach(problems::add);
             problems.addAll(testedWrites.check(body, analysis, calls));
@@ -57,6 +60,10 @@ public final class ResultCheck {
 
     private static boolean isCaught(Defect defect) {
         return defect.kind() == ResultAnalysis.Kind.CAUGHT || defect.kind() == ResultAnalysis.Kind.CAUGHT_WITH_OTHERS;
+    }
+
+    private static boolean goesOn(Defect defect) {
+        return defect.kind() == ResultAnalysis.Kind.RETRIED || defect.kind() == ResultAnalysis.Kind.CONTINUED;
     }
 
     private static Problem describe(Defect defect, MethodState body) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.results;
 
+import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.checks.entities.EntityLoads;
@@ -60,7 +61,8 @@ public final class UnlockedReadCheck {
     public List<Problem> check(MethodState body) {
         boolean writes = body.place().permission() instanceof Permission.FencedWrite
                 || body.calls().values().stream().anyMatch(summaries::sharesClaim);
-        if (!writes || body.code().isEmpty() || !mayStore(body)) {
+        // A trial looks only at errors, and this warning is expensive to find.
+        if (!writes || body.code().isEmpty() || Assumptions.of(body.module()).isTrial() || !mayStore(body)) {
             return List.of();
         }
         List<Problem> problems = new ArrayList<>();

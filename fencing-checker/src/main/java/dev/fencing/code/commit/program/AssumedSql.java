@@ -24,7 +24,7 @@ public record AssumedSql(TransactionModel model) {
         TypedBody body = model.graph().body(member);
         boolean isGivenEpoch = member.hasBody()
                 ? body.syntax().calls().stream()
-                        .filter(call -> call.span().equals(statement.span())
+                        .filter(call -> call.span().start() == statement.span().start()
                                 || body.operations(call).stream().anyMatch(Operation.Binds.class::isInstance))
                         .anyMatch(call -> passesEpoch(member, call))
                 : model.links().to(member).stream().allMatch(link -> passesEpoch(link.caller(), link.call()));

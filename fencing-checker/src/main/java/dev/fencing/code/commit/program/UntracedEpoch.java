@@ -115,11 +115,12 @@ public final class UntracedEpoch {
                         ? Stream.of(new Position(value.member(), value.at().span()))
                         : epoch.lost.stream())
                 .filter(any -> !epoch.isRefuted)
-                .map(at -> new Doubt(
-                        Premise.SAME_JOB,
-                        at.member(),
-                        at.span(),
-                        "the key and the epoch are those of this worker's claim, and are not read again after it"))
+                .map(
+                        at -> new Doubt(
+                                Premise.SAME_JOB,
+                                at.member(),
+                                at.span(),
+                                "the key and the epoch are those of this worker's claim, and that no query or later claim replaces them"))
                 .collect(Collectors.toSet());
     }
 
