@@ -103,8 +103,8 @@ public record RowMapping(
             return value.asSql();
         }
         Optional<String> name = Constant.ofText(value.name()).asSql();
-        if (entity.isEmpty()) {
-            return name;
+        // Spring Data JDBC, which tracks no entity, stores the name.
+if (entity.isEmpty() || !entity.get().tracked()) { return name;
         }
         return mapped.flatMap(field -> field.annotation("Enumerated")
                 .flatMap(stored -> Attribute.constants(stored, "value").contains("STRING")
