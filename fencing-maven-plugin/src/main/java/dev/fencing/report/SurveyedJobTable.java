@@ -169,7 +169,8 @@ public record SurveyedJobTable(
                 .findFirst()
                 .map(each -> ".reaper(" + call(each.method()) + ")")
                 .orElse("");
-        return Stream.of("test it (see the page takeover-test): takeover.of(" + Survey.quoted(table.name().toString()) + ", "
+        return Stream.of("test it (see the page takeover-test): takeover.of("
+                        + Survey.quoted(table.name().toString()) + ", "
                         + Survey.quoted(table.leaseColumn()) + ").enqueue(() -> …).worker("
                         + workers.stream()
                                 .sorted()

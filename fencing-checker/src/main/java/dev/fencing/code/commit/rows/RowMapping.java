@@ -104,7 +104,8 @@ public record RowMapping(
         }
         Optional<String> name = Constant.ofText(value.name()).asSql();
         // Spring Data JDBC, which tracks no entity, stores the name.
-if (entity.isEmpty() || !entity.get().tracked()) { return name;
+        if (entity.isEmpty() || !entity.get().tracked()) {
+            return name;
         }
         return mapped.flatMap(field -> field.annotation("Enumerated")
                 .flatMap(stored -> Attribute.constants(stored, "value").contains("STRING")
