@@ -19,6 +19,8 @@ public final class ClaimMessages {
     /** On a worker's method, an allowance would also cover the writes of all its callees. */
     public static final String ON_ONE_STATEMENT = "put @UnfencedWriteAllowed on a method that has only this write.";
 
+    public static final String OF_HEARTBEAT = " If a late heartbeat does no harm, " + ON_ONE_STATEMENT;
+
     private ClaimMessages() {}
 
     public static Diagnostic claim(ClaimTable table, Write write, String reason, String nextEpoch, Wording wording) {
@@ -211,9 +213,7 @@ public final class ClaimMessages {
                         + (epochSubstitute.isEmpty() && !hasCallers
                                 ? " A caller without a claim can add " + onlyFree + "."
                                 : epochSubstitute)
-                        + (ClaimWrites.renewsByOwner(table, write)
-                                ? " If a late heartbeat does no harm, " + ON_ONE_STATEMENT
-                                : ""),
+                        + (ClaimWrites.renewsByOwner(table, write) ? OF_HEARTBEAT : ""),
                 Advice.of(
                                 ClaimWrites.hasNoCondition(write)
                                         ? "Select the job by key and epoch: WHERE <its key> AND " + comparison

@@ -5,6 +5,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.message.ClaimMessages;
 import dev.fencing.rule.message.Messages;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -91,12 +92,21 @@ public final class ResultMerger {
      * has it: for example, an allowance is unused only if no variant uses it.
      */
     private static CheckResult union(List<CheckResult> results, List<Rule> rules) {
-        Map<Finding, Finding> distinct = new LinkedHashMap<>();
-        results.forEach(result -> result.findings().forEach(each -> distinct.merge(each, each, Finding::alsoCovering)));
+        Map<Object, Finding> distinct = new LinkedHashMap<>();
+        results.forEach(result ->
+                result.findings().forEach(each -> distinct.merge(groupOf(each), each, Finding::alsoCovering)));
         List<Finding> findings = distinct.values().stream()
                 .filter(each -> !rules.contains(each.rule()) || isInAll(each, results))
                 .toList();
         return new CheckResult(findings, all(results).sites());
+    }
+
+    /**
+     * Stored fingerprints depend on which variants are merged first, so a remark that 0.10.0 lacks must not part them.
+     */
+    private static Object groupOf(Finding finding) {
+        String message = finding.message().replace(ClaimMessages.OF_HEARTBEAT, "");
+        return List.of(finding.saying(message, finding.remedy().orElse("")), finding.edits());
     }
 
     private static boolean isInAll(Finding finding, List<CheckResult> results) {

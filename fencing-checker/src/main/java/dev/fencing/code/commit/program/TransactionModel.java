@@ -144,8 +144,9 @@ public final class TransactionModel {
                                 each -> Math.abs(each.span().start() - at.start())))
                         .map(each -> each instanceof Expression.Call call
                                         && call.arguments().size() > 1
-                                        && graph.body(member).operations(call).stream()
-                                                .anyMatch(Operation.Binds.class::isInstance)
+                                        && (call.span().start() < at.start()
+                                                || graph.body(member).operations(call).stream()
+                                                        .anyMatch(Operation.Binds.class::isInstance))
                                 ? call.arguments().get(1)
                                 : each)
                         .map(each -> new Mention(member, each)));

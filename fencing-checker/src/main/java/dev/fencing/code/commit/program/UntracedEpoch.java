@@ -232,11 +232,10 @@ public final class UntracedEpoch {
         boolean isBean = Names.hasAnnotation(field.in().type().annotations(), ThreadTransactions::declaresComponent);
         boolean isValue = Containers.isValue(model.module().typeOf(field));
         isMarked |= epochs.contains(field.field().name());
-        isRefuted |= step.isWhole()
-                && isValue
-                && !epochs.isEmpty()
-                && !epochs.contains(field.field().name());
-        if (access instanceof Expression.Reference) {
+        boolean isOtherPart =
+                isValue && !epochs.isEmpty() && !epochs.contains(field.field().name());
+        isRefuted |= step.isWhole() && isOtherPart;
+        if (isOtherPart || access instanceof Expression.Reference) {
             return;
         } else if (!field.isStatic() && !Trees.isItself(body.receiver(access)) && !isBean) {
             pending.add(step.in(field.field().name(), true).to(body.receiver(access)));
@@ -249,9 +248,12 @@ public final class UntracedEpoch {
                 .toList();
         assigned.forEach(each -> pending.add(step.lost().to(each)));
         usages.aliases(field).forEach(each -> ofContents(step.lost(), each));
-        // The field of a job's own entity is the row's, and an injected number is a setting.
-        isRefuted |= model.sql().jobTableOf(owner).isPresent()
-                || (assigned.isEmpty() && isValue && step.isWhole() && isBean);
+        // The field of a job's own entity is the row's. A value that a bean gets only once is the same for all claims.
+        boolean isSetting = (isBean || field.isStatic())
+                && assigned.stream()
+                        .map(Mention::member)
+                        .allMatch(each -> each.field().isPresent() || each.isConstructor());
+        isRefuted |= model.sql().jobTableOf(owner).isPresent() || (isSetting && isValue && step.isWhole());
         if (assigned.isEmpty()) {
             end(step.lost());
         }
