@@ -257,7 +257,12 @@ final class Round implements AutoCloseable {
     }
 
     private void noteUnwatchedChange() {
-        changes().stream()
+        List<Change> unwatched = changes();
+        // Another application may have enqueued a job, which the test must not delete.
+        removesJobs &= unwatched.stream()
+                .noneMatch(each ->
+                        each.table().equals(observer.jobs()) && !each.key().equals(job));
+        unwatched.stream()
                 .findFirst()
                 .ifPresent(
                         change -> note(
