@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnverifiableWrite}. */
 @BugPattern(
-        summary = "A table name computed at run time may refer to a fenced table",
+        summary = "Code may write a protected table in a way that cannot be checked",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnverifiableWrite.md")

@@ -8,7 +8,7 @@ public enum Rule {
     MissingEpochPredicate(Severity.ERROR, "The condition of a write does not prove that the row's epoch is older"),
     EpochNotAdvanced(Severity.ERROR, "A write does not store the claim's epoch"),
     EpochNotFromClaim(Severity.ERROR, "The epoch does not come from the claim"),
-    UnverifiableWrite(Severity.ERROR, "A table name computed at run time may refer to a fenced table"),
+    UnverifiableWrite(Severity.ERROR, "Code may write a protected table in a way that cannot be checked"),
     UnverifiableSql(Severity.WARNING, "The SQL to be executed cannot be determined"),
     UnparsableSql(Severity.ERROR, "A statement that may write a fenced table cannot be parsed"),
     FencedResultIgnored(Severity.ERROR, "The result of a fenced write or an acknowledgement is ignored"),
