@@ -26,10 +26,13 @@ def writeJava = { String sourceSet, String code ->
 
 def hasOwnClaims = basedir.name in ['claim-tables', 'takeover-test']
 def setUp = hasOwnClaims
-        ? blocks('claim-tables', '1. ', 'xml') + blocks('../README', 'Three ways', 'xml')
+        ? blocks('claim-tables', '1. ', 'xml') + blocks('getting-started', '1. ', 'xml').findAll { it.contains('<goal>') }
         : blocks('getting-started', '1. ', 'xml')
 if (basedir.name == 'takeover-test') {
     setUp += blocks('takeover-test', '# ', 'xml')
+}
+if (Runtime.version().feature() < 21) {
+    setUp = setUp.collect { it.replaceFirst(/<version>.*<!-- On JDK 17, use (\S+)\. -->/, '<version>$1</version>') }
 }
 assert setUp.every { it.startsWith('<dependency>') || it.startsWith('<plugin>') }
 def pom = new File(basedir, 'pom.xml')
@@ -44,13 +47,14 @@ if (hasOwnClaims) {
 writeJava('main', '@org.springframework.boot.autoconfigure.SpringBootApplication\npublic class Shop {}')
 
 if (basedir.name == 'getting-started') {
-    imports += '''
-        jakarta.persistence.* org.hibernate.annotations.ColumnTransformer org.hibernate.annotations.DynamicUpdate
-        org.springframework.data.jpa.repository.* org.springframework.data.jpa.repository.Query
-        org.springframework.web.bind.annotation.*'''.tokenize()
-    write('src/main/resources/db/migration/V1__shop.sql', blocks('getting-started', '2. ', 'sql').join())
-    blocks('getting-started', '2. ', 'java').each { writeJava('main', it) }
-    blocks('getting-started', '4. ', 'java').each { writeJava('test', it) }
+    // This page gives its own imports.
+    imports.clear()
+    (1..3).each { write("src/main/resources/db/migration/V${it}__step.sql", blocks('getting-started', "${it + 1}. ", 'sql').join()) }
+    def mended = blocks('getting-started', '3. ', 'java').join()
+    blocks('getting-started', '2. ', 'java').each { writeJava('main', it.replaceFirst(/(?s)@Modifying.*;/, mended)) }
+    blocks('getting-started', '4. ', 'java').each { writeJava('main', it) }
+    def phase = (new File(docs, 'getting-started.md').getText('UTF-8') =~ /`(<phase>.*?)`/)[0][1]
+    pom.text = pom.text.replace('<goals>', phase + '<goals>')
 } else if (basedir.name == 'takeover-test') {
     imports += '''
         jakarta.persistence.* java.time.Instant org.springframework.data.jpa.repository.*

@@ -45,7 +45,7 @@ class HelpPageTest {
         "fenced-writes, Statements",
         "glossary, Terms",
         "installing, 5. Go to production",
-        "job-queue, 2. Write the service",
+        "job-queue, 4. Add the worker",
         "job-tables, Tables",
         "kotlin, Kotlin",
         "listeners, Listeners",
