@@ -54,6 +54,7 @@ public record SurveyedJob(
         VERSIONED("saves an entity with a check of its version"),
         CONDITIONAL("has a condition in the statement"),
         LOCKED("holds row locks from its read to its commit"),
+        ADDS("only adds to a counter"),
         INSERTS("only inserts");
 
         private final String label;

@@ -1,10 +1,12 @@
 package dev.fencing.report;
 
+import dev.fencing.report.SurveyedJobTable.Verdict;
 import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.SurveyedJob.Form;
 import dev.fencing.rule.SurveyedJob.Guard;
 import dev.fencing.rule.SurveyedJob.Protection;
 import dev.fencing.rule.SurveyedJob.Written;
+import dev.fencing.rule.survey.InferredTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +30,7 @@ public record Survey(
         List<SurveyedJobTable> jobTables,
         List<String> computed) {
 
-    static final String ORDER =
-            "Jobs that can overwrite newer data come first, ordered by their riskiest write and then by how many tables they share with other writers.";
+    static final String ORDER = "Faulty workers come first, and then the other jobs that can overwrite newer data.";
 
     /** A job with its file and line. */
     public record Job(SurveyedJob found, String place) {}
@@ -95,7 +96,33 @@ public record Survey(
             return riskiest().filter(Form::isRisky).isPresent();
         }
 
+        /** Returns what is wrong with its statements on the job table. */
+        Optional<Verdict> fault() {
+            return claimed.filter(any -> !isFenced())
+                    .map(table -> table.against(job.name()))
+                    .filter(Verdict::isFault);
+        }
+
+        /** Every claim has a lock or a condition, which protects no later write. Only the check can tell what does. */
+        private boolean isUnprovedWorker() {
+            boolean overwrites = uses.stream()
+                    .anyMatch(use -> use.table().ofJobs().isEmpty()
+                            && use.written().form().isRisky());
+            return !isFenced()
+                    && claimed.filter(table -> table.takeover() == InferredTable.Takeover.BY_AGE)
+                            .filter(table ->
+                                    overwrites || !table.hasToken() || table.against(job.name()) != Verdict.NONE)
+                            .isPresent();
+        }
+
         String protection() {
+            if (fault().isPresent()) {
+                return fault().get() == Verdict.REVIVES
+                        ? "can run a finished job again"
+                        : "can still write after a takeover";
+            } else if (isUnprovedWorker()) {
+                return "not proved safe";
+            }
             String found = Stream.concat(
                             Stream.of(job.protection())
                                     .filter(each -> each != Protection.NONE)
@@ -119,6 +146,11 @@ public record Survey(
 
         /** Returns the CSS class. */
         String tone() {
+            if (fault().isPresent()) {
+                return "violating";
+            } else if (isUnprovedWorker()) {
+                return "unverified";
+            }
             return uses.isEmpty() ? "muted" : isFenced() ? "allowed" : isRisky() ? "violating" : "unverified";
         }
 
@@ -190,6 +222,7 @@ public record Survey(
                 case VERSIONED -> "fail at the version check after doing other work";
                 case CONDITIONAL -> "write a row that meets the condition again";
                 case LOCKED -> "act on what it read before it took the locks";
+                case ADDS -> "add twice";
                 default -> "insert twice";
             };
         }
@@ -242,9 +275,12 @@ public record Survey(
                                 .toList(),
                         jobTables.stream()
                                 .filter(table -> isWorker(job.found(), table))
-                                .min(Comparator.comparing(SurveyedJobTable::takeover)),
+                                .min(Comparator.comparing(SurveyedJobTable::takeover)
+                                        .thenComparing(table ->
+                                                table.against(job.found().name()))),
                         suspect))
                 .sorted(Comparator.comparing(Entry::isFenced)
+                        .thenComparing(each -> each.fault().orElse(Verdict.NONE))
                         .thenComparing(each -> each.uses().isEmpty())
                         .thenComparing(each -> each.riskiest().orElse(Form.INSERTS))
                         .thenComparing(Comparator.comparing(Entry::shared)
@@ -262,13 +298,15 @@ public record Survey(
                         .toList(),
                 unknownEntries,
                 unread,
-                jobTables,
+                jobTables.stream()
+                        .sorted(Comparator.comparing(SurveyedJobTable::worst))
+                        .toList(),
                 computed);
     }
 
     /** If the claim of a declared table was not recognised, each job that changes the table may be its worker. */
     private static boolean isWorker(SurveyedJob job, SurveyedJobTable table) {
-        return table.workers().contains(job.name())
+        return table.workers().containsKey(job.name())
                 || (table.isDeclared()
                         && table.workers().isEmpty()
                         && job.tables().stream()

@@ -47,7 +47,7 @@ public final class SurveyReport {
         more("", survey.computed().size() - LISTED_STATEMENTS, "more such statement")
                 .ifPresent(lines::add);
         if (survey.jobs().size() > 1) {
-            lines.add(Survey.ORDER);
+            lines.addAll(List.of("", Survey.ORDER));
         }
         survey.jobs().stream().limit(LISTED_JOBS).forEach(entry -> {
             lines.add("");

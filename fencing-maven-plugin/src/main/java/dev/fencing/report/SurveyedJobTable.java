@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,7 +15,8 @@ import java.util.stream.Stream;
  * A table that the survey takes for one of jobs or locks.
  *
  * @param claims the methods that claim its rows
- * @param workers the jobs that claim its rows, or work on a claimed one
+ * @param workers the jobs that claim its rows, or work on a claimed one, each with the worst verdict on its statements
+ * @param testCalls the calls that give a takeover test its worker and reaper
  */
 public record SurveyedJobTable(
         ClaimTable table,
@@ -25,7 +25,8 @@ public record SurveyedJobTable(
         InferredTable.Takeover takeover,
         List<String> claims,
         List<Judged> statements,
-        Set<String> workers) {
+        Map<String, Verdict> workers,
+        String testCalls) {
 
     /** Whether the table has an epoch or ticket, or else where to keep one. */
     public enum Token {
@@ -51,6 +52,10 @@ public record SurveyedJobTable(
 
         Verdict(String words) {
             this.words = words;
+        }
+
+        boolean isFault() {
+            return compareTo(ONLY_NAME) <= 0;
         }
 
         String tone() {
@@ -84,9 +89,9 @@ public record SurveyedJobTable(
         }
     }
 
-    public static SurveyedJobTable declared(ClaimTable table, Set<String> workers) {
+    public static SurveyedJobTable declared(ClaimTable table, Map<String, Verdict> workers, String testCalls) {
         return new SurveyedJobTable(
-                table, true, Token.PRESENT, InferredTable.Takeover.BY_AGE, List.of(), List.of(), workers);
+                table, true, Token.PRESENT, InferredTable.Takeover.BY_AGE, List.of(), List.of(), workers, testCalls);
     }
 
     public boolean hasToken() {
@@ -115,6 +120,14 @@ public record SurveyedJobTable(
                 .sorted(Comparator.comparing(Judged::verdict))
                 .forEach(each -> worst.putIfAbsent(each.step().path() + each.name(), each));
         return List.copyOf(worst.values());
+    }
+
+    Verdict worst() {
+        return faulty().stream().map(Judged::verdict).findFirst().orElse(Verdict.NONE);
+    }
+
+    Verdict against(String worker) {
+        return workers.getOrDefault(worker, Verdict.UNPROVED);
     }
 
     public List<String> faults() {
@@ -155,6 +168,8 @@ public record SurveyedJobTable(
         }
         if (!claims.isEmpty()) {
             lines.add("put @ClaimStatement on: " + Counted.list(claims, limit));
+        } else {
+            lines.add("put @ClaimStatement on the method that runs the claim");
         }
         return lines;
     }
@@ -163,26 +178,11 @@ public record SurveyedJobTable(
      * Returns the takeover test, with the names that are known. Without a takeover by a lease, it could show nothing.
      */
     Stream<String> test() {
-        String reaper = statements.stream()
-                .filter(each -> each.step().role().equals(InferredTable.Role.REAPER.label())
-                        && !each.method().isEmpty())
-                .findFirst()
-                .map(each -> ".reaper(" + call(each.method()) + ")")
-                .orElse("");
+
         return Stream.of("test it (see the page takeover-test): takeover.of("
                         + Survey.quoted(table.name().toString()) + ", "
-                        + Survey.quoted(table.leaseColumn()) + ").enqueue(() -> …).worker("
-                        + workers.stream()
-                                .sorted()
-                                .findFirst()
-                                .map(SurveyedJobTable::call)
-                                .orElse("() -> …") + ")" + reaper + ".verify();")
+                        + Survey.quoted(table.leaseColumn()) + ").enqueue(() -> …)" + testCalls + ".verify();")
                 .filter(any -> table.hasLease() && takeover != InferredTable.Takeover.ROW_STAYS_LOCKED);
-    }
-
-    /** Turns {@code Poller.poll} into {@code poller::poll}. */
-    private static String call(String method) {
-        return Character.toLowerCase(method.charAt(0)) + method.substring(1).replace(".", "::");
     }
 
     /** Returns the annotation to paste. */

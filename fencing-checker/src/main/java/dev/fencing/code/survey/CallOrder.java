@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Orders the statements of a table by walking up their callers. Within a method, the order is that of the source. */
 final class CallOrder implements StatementOrder {
@@ -126,11 +127,14 @@ final class CallOrder implements StatementOrder {
 
     @Override
     public Set<String> jobs(SurveyedStatement statement) {
+        return running(statement).map(job -> PathMessages.name(job.member())).collect(Collectors.toSet());
+    }
+
+    Stream<JobList.Job> running(SurveyedStatement statement) {
         return runs.stream()
                 .filter(run ->
                         sites(statement).stream().anyMatch(site -> run.callers().containsKey(site.member())))
-                .map(run -> PathMessages.name(run.job().member()))
-                .collect(Collectors.toSet());
+                .map(JobList.Run::job);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.rule.survey.InferredTable;
 import dev.fencing.rule.survey.SurveyedStatement;
 import java.util.List;
@@ -59,6 +60,18 @@ record ClaimingMethods(CallGraph graph, CallOrder order) {
     }
 
     private Stream<Member> declaring(SurveyedStatement statement) {
-        return order.sites(statement).stream().map(CallOrder.Site::member);
+        return order.sites(statement).stream()
+                .map(CallOrder.Site::member)
+                .flatMap(each ->
+                        returnsSql(each) ? graph.callers(each).stream().map(CallGraph.Site::caller) : Stream.of(each))
+                .filter(each -> !each.isConstructor());
+    }
+
+    private boolean returnsSql(Member member) {
+        return member.hasBody()
+                && Names.simple(member.method().result()).equals("String")
+                && graph.body(member).syntax().calls().stream()
+                        .allMatch(call ->
+                                Names.simple(graph.body(member).owner(call)).equals("String"));
     }
 }

@@ -85,7 +85,11 @@ final class EntityStatements {
                     }));
         }
         SourceFile file = member.in().file();
+        // A row mapper fills a new object with what is already stored.
+        boolean mapsRow = member.method().parameters().stream()
+                .anyMatch(each -> Names.simple(each.type()).equals("ResultSet"));
         return runs.stream()
+                .filter(run -> !mapsRow || run.kind() != SurveyedStatement.Kind.INSERT)
                 .map(run -> new Found(
                         run.entity(),
                         new SurveyedStatement(

@@ -51,6 +51,11 @@ final class JobList {
             return kind.equals(PathMessages.kind(Start.LOOP));
         }
 
+        /** Whether a call of its method runs the job once, and neither schedules it nor loops for ever. */
+        boolean isOneRound() {
+            return !isLoop() && !kind.equals(CALLBACK);
+        }
+
         boolean schedulesParameter() {
             return kind.equals(CALLBACK)
                     && member.method().parameters().stream()

@@ -86,21 +86,29 @@ final class JobTables {
                 .forEach(entity -> tablesOfEntities.put(entity.name(), table(entity)));
         search.writes().forEach(this::addWrite);
         graph.module().files().forEach(file -> addFile(file, search.mapperSql()));
+        List<SurveyedStatement> unnamed = computed.values().stream()
+                .flatMap(each -> JobTableInference.claimsAmong(each).stream())
+                .filter(each -> !each.source().path().isEmpty())
+                .toList();
+        for (SurveyedStatement claim : unnamed) {
+            List<List<SurveyedStatement>> fitting = statements.values().stream()
+                    .filter(each -> JobTableInference.fits(claim, each))
+                    .toList();
+            if (fitting.size() == 1) {
+                fitting.get(0).add(claim);
+            }
+        }
         List<JobTableSearch.Table> found = new ArrayList<>();
         statements.forEach((table, own) -> {
             TableName name = qualified.getOrDefault(table, TableName.of(table));
             JobTableInference.of(
                             name,
                             new TableStatements(own, order),
-                            () -> search.keys().apply(name).orElseGet(() -> names.key(table)))
-                    .ifPresent(each ->
-                            found.add(new JobTableSearch.Table(each, new ClaimingMethods(graph, order).of(each))));
+                            () -> names.keys(table, search.keys().apply(name)))
+                    .ifPresent(each -> found.add(new JobTableSearch.Table(
+                            each, new ClaimingMethods(graph, order).of(each), new TakeoverCalls(order).of(each))));
         });
-        return new JobTableSearch.Result(
-                found,
-                computed.values().stream()
-                        .flatMap(each -> JobTableInference.claimsAmong(each).stream())
-                        .toList());
+        return new JobTableSearch.Result(found, unnamed);
     }
 
     private void addWrite(SeenUpdate update) {
@@ -127,6 +135,7 @@ final class JobTables {
                                 .toList());
         if (update.table().isEmpty()) {
             computed.computeIfAbsent(update.path(), key -> new ArrayList<>()).add(statement);
+            order.add(statement, sites);
         } else if (!update.isGenerated() || statement.tested().findAny().isPresent()) {
             update.table().filter(name -> name.schema().isPresent()).ifPresent(name -> qualified.put(table, name));
             first.filter(any -> !built.isEmpty()).ifPresent(site -> writing.add(site.member()));

@@ -3,8 +3,13 @@ package dev.fencing.code.survey;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.survey.TableKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,11 +22,9 @@ record SourceNames(ProgramIndex module) {
 
     /** Returns the columns of a table's entities, by their attributes in lower case. */
     Map<String, String> columns(String table) {
-        Entities entities = Entities.of(module);
+
         Map<String, String> columns = new HashMap<>();
-        List.copyOf(entities.all()).stream()
-                .filter(entity ->
-                        entity.rows().stream().anyMatch(each -> each.name().equals(table)))
+        entitiesOf(table)
                 .flatMap(entity -> module.hierarchy(entity.in()).stream())
                 .flatMap(ProgramIndex.Known::fields)
                 .forEach(each -> columns.put(each.field().name().toLowerCase(Locale.ROOT), column(each)));
@@ -34,11 +37,42 @@ record SourceNames(ProgramIndex module) {
                 .map(this::column);
     }
 
-    /** Returns the key of a table's entity; nothing if a part of it is unknown. */
-    List<String> key(String table) {
-        List<KnownField> parts = List.copyOf(Entities.of(module).all()).stream()
+    /** Adds the keys of a table's entity to those of its schema. */
+    TableKeys keys(String table, TableKeys ofSchema) {
+        List<List<String>> unique = entitiesOf(table)
+                .flatMap(entity -> module.hierarchy(entity.in()).stream())
+                .flatMap(this::uniqueKeys)
+                .filter(key -> !key.isEmpty())
+                .toList();
+        return new TableKeys(
+                ofSchema.primary().isEmpty() ? key(table) : ofSchema.primary(),
+                ofSchema.isUnique().or(columns -> unique.stream().anyMatch(columns::containsAll)));
+    }
+
+    private Stream<List<String>> uniqueKeys(ProgramIndex.Known type) {
+        Stream<Annotation> constraints = type.type().annotations().stream()
+                .flatMap(each -> each.value("uniqueConstraints").stream())
+                .flatMap(each -> Trees.elements(each).stream())
+                .flatMap(each ->
+                        each instanceof Expression.Annotated nested ? Stream.of(nested.annotation()) : Stream.empty());
+        return Stream.concat(
+                type.fields()
+                        .filter(each -> Attribute.of(module, each).has("unique", "true"))
+                        .map(each -> List.of(column(each))),
+                constraints.map(each -> module.strings(each, "columnNames", type).stream()
+                        .map(Names::snakeCase)
+                        .toList()));
+    }
+
+    private Stream<Entity> entitiesOf(String table) {
+        return List.copyOf(Entities.of(module).all()).stream()
                 .filter(entity ->
-                        entity.rows().stream().anyMatch(each -> each.name().equals(table)))
+                        entity.rows().stream().anyMatch(each -> each.name().equals(table)));
+    }
+
+    /** Returns the key of a table's entity; nothing if a part of it is unknown. */
+    private List<String> key(String table) {
+        List<KnownField> parts = entitiesOf(table)
                 .limit(1)
                 .flatMap(entity -> module.hierarchy(entity.in()).stream())
                 .flatMap(ProgramIndex.Known::fields)

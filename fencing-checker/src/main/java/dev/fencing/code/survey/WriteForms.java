@@ -17,7 +17,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.SurveyedJob.Form;
-import dev.fencing.rule.check.SqlForms;
+import dev.fencing.rule.survey.SqlForms;
 import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Map;

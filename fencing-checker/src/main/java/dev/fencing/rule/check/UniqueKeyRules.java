@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /**
  * Reports a claim table that is created with another primary key than its declared key, unless that is made unique too.
  */
-final class UniqueKeyRules {
+public final class UniqueKeyRules {
 
     private final Declarations declarations;
     private final Map<ClaimTable, PendingResult> open = new LinkedHashMap<>();
@@ -68,7 +68,8 @@ final class UniqueKeyRules {
         }
     }
 
-    private static boolean makesUnique(Tokens tokens, List<String> key) {
+    /** Whether a statement declares that no two rows agree in all of some columns. */
+    public static boolean makesUnique(Tokens tokens, List<String> key) {
         // A partial index lets a finished job and a new one share their key.
         if (!tokens.isAny(0, "CREATE", "ALTER") || tokens.hasAny("WHERE")) {
             return false;

@@ -9,8 +9,13 @@ import java.util.stream.Stream;
  *
  * @param status the column, or {@link ClaimTable#NONE}
  * @param lease the column, or {@link ClaimTable#NONE}
+ * @param held the status in which the claim leaves its row
  */
-record ClaimCandidate(TableStatements table, SurveyedStatement claim, String status, String lease) {
+record ClaimCandidate(TableStatements table, SurveyedStatement claim, String status, String lease, List<String> held) {
+
+    ClaimCandidate(TableStatements table, SurveyedStatement claim, String status, String lease) {
+        this(table, claim, status, lease, claim.value(status).constants());
+    }
 
     boolean hasStatus() {
         return !status.equals(ClaimTable.NONE);
@@ -20,13 +25,48 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
         return !lease.equals(ClaimTable.NONE);
     }
 
-    List<String> held() {
-        return claim.value(status).constants();
+    /** If a row is inserted as held, its takeover requires that status and does not store it again. */
+    ClaimCandidate withStatusOfInsert() {
+        List<String> marks = claim.assigned()
+                .filter(ColumnNames.HOLDER.or(ColumnNames.TICKET).or(ColumnNames.EPOCH))
+                .toList();
+        if (hasStatus() || marks.isEmpty() || claim.tests(lease, ColumnTest.Kind.IS_NULL)) {
+            return this;
+        }
+        return table.all().stream()
+                .filter(each -> each.kind() == SurveyedStatement.Kind.INSERT
+                        && each.fills(lease)
+                        && marks.stream().anyMatch(each::fills))
+                .flatMap(insert -> insert.assigned()
+                        .filter(column -> insert.stores(column, StoredValue.Kind.CONSTANT)
+                                && insert.value(column).constants().equals(claim.accepted(column))))
+                .filter(column -> table.changes().stream().anyMatch(each -> each.assigns(column)))
+                .findFirst()
+                .map(column -> new ClaimCandidate(table, claim, column, lease, claim.accepted(column)))
+                .orElse(this);
+    }
+
+    /** Whether the statement gives a row up: it clears the holder, or lets an expiry pass at once. */
+    boolean isRelease() {
+        List<String> marks = claim.assigned()
+                .filter(ColumnNames.HOLDER.or(ColumnNames.TICKET))
+                .toList();
+        if (!marks.isEmpty()) {
+            // A claim may clear some other token, but nothing compares that.
+            return marks.stream().allMatch(claim::clears)
+                    && marks.stream().anyMatch(ColumnNames.HOLDER.or(table::isMark));
+        }
+        return !hasStatus()
+                && claim.stores(lease, StoredValue.Kind.NOW)
+                && !claim.testsAge(lease)
+                && table.changes().stream().anyMatch(each -> each.stores(lease, StoredValue.Kind.LATER));
     }
 
     /** Whether a row is taken, and then ended by its holder or taken over. */
     boolean isPlausible() {
-        if (!hasLease()) {
+        if (isRelease()) {
+            return false;
+        } else if (!hasLease()) {
             return claim.changesRow() && ((hasStatus() && startsWork()) || leasesToHolder());
         } else if ((!hasStatus() && !claim.fills(lease)) || takeovers().isEmpty() || isOfHolder()) {
             return false;
@@ -40,7 +80,12 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
                                     || claim.testsAge(lease)
                                     || ends().findAny().isPresent()));
             if (claim.kind() == SurveyedStatement.Kind.INSERT) {
-                return (isNamed || hasHolder || !table.order().jobs(claim).isEmpty()) && isEnded();
+                // The time of a next attempt is only ever put off, whereas a lock is given back.
+                boolean isGivenBack = ends().anyMatch(each -> !each.stores(lease, StoredValue.Kind.LATER));
+                return (isNamed
+                                || hasHolder
+                                || (isGivenBack && !table.order().jobs(claim).isEmpty()))
+                        && isEnded();
             }
             // A login also tests and sets locked_until, but in a request, and for no holder.
             boolean isOfLogin =
@@ -213,6 +258,7 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
                 .filter(each -> !each.equals(claim)
                         && changesClaim(each)
                         && !each.tests(lease, ColumnTest.Kind.LESS)
+                        && !each.isPurge()
                         && each.mayFind(status, held()))
                 .filter(each -> !hasStatus()
                         || each.kind() == SurveyedStatement.Kind.DELETE

@@ -50,8 +50,8 @@ public record InferredTable(
         }
     }
 
-    /** A statement, with the states in which it finds a row, and those in which it leaves it. */
-    public record Step(SurveyedStatement statement, Role role, List<String> from, List<String> to) {}
+    /** A statement, with the states in which it finds a row, those in which it leaves it, and the jobs that run it. */
+    public record Step(SurveyedStatement statement, Role role, List<String> from, List<String> to, Set<String> jobs) {}
 
     public List<SurveyedStatement> statements(Predicate<Role> wanted) {
         return steps.stream()

@@ -27,8 +27,8 @@ public final class JobTableInference {
         this.claim = best.claim();
     }
 
-    /** Judges one table. {@code key} gives its primary key, which is empty if it is unknown. */
-    public static Optional<InferredTable> of(TableName name, TableStatements table, Supplier<List<String>> key) {
+    /** Judges one table. */
+    public static Optional<InferredTable> of(TableName name, TableStatements table, Supplier<TableKeys> keys) {
         List<String> leases = withNone(table.aged().stream());
         Set<String> tested =
                 table.all().stream().flatMap(SurveyedStatement::tested).collect(Collectors.toSet());
@@ -48,7 +48,9 @@ public final class JobTableInference {
                 .max(Comparator.comparing((ClaimCandidate each) -> each.claim().changesRow())
                         .thenComparing(ClaimCandidate::hasLease)
                         .thenComparingLong(ClaimCandidate::evidence))
-                .map(best -> new JobTableInference(best).inferred(name, key.get()));
+                .map(ClaimCandidate::withStatusOfInsert)
+                .map(best ->
+                        new JobTableInference(best).inferred(name, keys.get().usedBy(best)));
     }
 
     /**
@@ -66,6 +68,12 @@ public final class JobTableInference {
                                 .anyMatch(column ->
                                         each.fills(column) && !each.stores(column, StoredValue.Kind.INCREMENT)))
                 .toList();
+    }
+
+    /** Whether a claim whose table's name is computed stores a holder, and only columns that a known table has. */
+    public static boolean fits(SurveyedStatement claim, List<SurveyedStatement> table) {
+        return claim.assigned().anyMatch(ColumnNames.HOLDER.or(ColumnNames.TICKET))
+                && claim.assigned().allMatch(column -> table.stream().anyMatch(each -> each.assigns(column)));
     }
 
     private static List<String> withNone(Stream<String> columns) {
@@ -141,7 +149,7 @@ public final class JobTableInference {
         ClaimCandidate same = new ClaimCandidate(table, other, best.status(), best.lease());
         if (other.equals(claim)) {
             return true;
-        } else if (releases(other)) {
+        } else if (releases(other) || same.isRelease()) {
             return false;
         } else if (other.isQuery() || !same.held().equals(best.held())) {
             return other.changesRow()
@@ -172,18 +180,31 @@ public final class JobTableInference {
 
     /** A job is also held in the statuses to which its worker moves it, if a reaper waits for its lease there. */
     private List<String> held() {
-        String status = best.status();
         Stream<String> later = best.takeovers().stream()
-                .flatMap(each -> each.accepted(status).stream())
-                .filter(each -> table.changes().stream()
-                        .anyMatch(move ->
-                                move.value(status).constants().contains(each) && !releases(move) && isAfterClaim(move)))
-                .filter(each -> table.changes().stream()
-                        .anyMatch(move -> move.accepted(status).contains(each)
-                                && !move.testsAge(best.lease())
-                                && isAfterClaim(move)))
-                .filter(each -> !claim.accepted(status).contains(each));
+                .flatMap(each -> each.accepted(best.status()).stream())
+                .distinct()
+                .filter(status -> table.changes().stream()
+                        .filter(move -> move.value(best.status()).constants().contains(status)
+                                && !releases(move)
+                                && isAfterClaim(move))
+                        .anyMatch(move -> table.changes().stream().anyMatch(next -> worksOn(next, move, status))));
         return Stream.concat(best.held().stream(), later).distinct().toList();
+    }
+
+    /** Whether a worker runs {@code next} on a job to which it has given a status. After a retry, it runs nothing. */
+    private boolean worksOn(SurveyedStatement next, SurveyedStatement move, String status) {
+        if (next.testsAge(best.lease()) || !isAfterClaim(next)) {
+            return false;
+        }
+        boolean requiresIt = next.accepted(best.status()).contains(status);
+        boolean follows =
+                !next.equals(move) && table.order().followsWithoutFailure(next, List.of(move), List.of(claim));
+        // A claim names both the statuses that wait and those that expire.
+        boolean mayWait = table.withChoosing(claim)
+                .anyMatch(each -> each.accepted(best.status()).contains(status));
+        return requiresIt
+                ? follows || !claim.accepted(best.status()).contains(status)
+                : follows && !mayWait && next.mayFind(best.status(), List.of(status));
     }
 
     private boolean isAfterClaim(SurveyedStatement move) {
@@ -191,7 +212,7 @@ public final class JobTableInference {
     }
 
     private boolean releases(SurveyedStatement move) {
-        return claim.assigned().anyMatch(column -> move.stores(column, StoredValue.Kind.NULL) && claim.fills(column));
+        return claim.assigned().anyMatch(column -> move.clears(column) && claim.fills(column));
     }
 
     /** A version that each write raises identifies no claim, if a ticket beside it does. */

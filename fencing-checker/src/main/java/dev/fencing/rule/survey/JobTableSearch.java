@@ -5,21 +5,22 @@ import dev.fencing.table.TableName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * What the search for job tables needs to know besides the Java sources.
  *
  * @param mapperSql the queries in mapper files, by the qualified names of their methods
- * @param keys gives the primary key of a table, if its schema is known
+ * @param keys gives the keys that the schema shows for a table
  */
 public record JobTableSearch(
-        Collection<SeenUpdate> writes,
-        Map<String, String> mapperSql,
-        Function<TableName, Optional<List<String>>> keys) {
-    /** A job table, with the methods that probably need {@code @ClaimStatement}. */
-    public record Table(InferredTable inferred, List<String> claimMethods) {}
+        Collection<SeenUpdate> writes, Map<String, String> mapperSql, Function<TableName, TableKeys> keys) {
+    /**
+     * A job table, with the methods that probably need {@code @ClaimStatement}.
+     *
+     * @param testCalls the calls that give a takeover test its worker and reaper
+     */
+    public record Table(InferredTable inferred, List<String> claimMethods, String testCalls) {}
 
     /** The job tables, and the likely claims of tables whose names are computed. */
     public record Result(List<Table> tables, List<SurveyedStatement> computed) {}

@@ -26,7 +26,7 @@ public final class SqlColumns {
         StoredValue value(String name, int position);
     }
 
-    private static final String[] CLOCKS = {
+    static final String[] CLOCKS = {
         "NOW",
         "CURRENT_TIMESTAMP",
         "CLOCK_TIMESTAMP",
@@ -43,6 +43,7 @@ public final class SqlColumns {
     private final Function<Token, Optional<BoundValue>> bound;
     private final UnaryOperator<String> columns;
     private final Parameters parameters;
+    private final boolean joinsGivenRows;
 
     /** @param columns gives the column for a name in the statement */
     public SqlColumns(SeenUpdate update, UnaryOperator<String> columns, Parameters parameters) {
@@ -67,6 +68,7 @@ public final class SqlColumns {
         this.bound = bound;
         this.columns = columns;
         this.parameters = parameters;
+        this.joinsGivenRows = IntStream.range(0, all.size()).anyMatch(at -> beginsGivenRows(all, at));
     }
 
     /** Reads a write. {@code others} are the tests that Java or a query builder adds to its SQL. */
@@ -98,6 +100,17 @@ public final class SqlColumns {
         return tests;
     }
 
+    /** The keys of a batch may be passed as rows: {@code FROM unnest(?)} or {@code USING (VALUES (?), (?))}. */
+    private static boolean beginsGivenRows(Tokens all, int at) {
+        boolean isFunction =
+                all.is(at + 2, "(") && (all.isAny(at, "FROM", "USING", "JOIN") || all.is(at + 1, "UNNEST"));
+        return (isFunction || (all.is(at, "(") && all.is(at + 1, "VALUES")))
+                && IntStream.range(at, all.size())
+                        .takeWhile(i -> !all.is(i, ")"))
+                        .anyMatch(i -> all.get(i).kind() == TokenKind.PARAMETER
+                                || all.get(i).kind() == TokenKind.HOLE);
+    }
+
     private void addTests(int at, List<ColumnTest> tests) {
         String column = columns.apply(all.nameOf(all.get(at)));
         int before = all.is(at - 1, ".") ? at - 3 : at - 1;
@@ -109,9 +122,11 @@ public final class SqlColumns {
         }
         if (all.is(at + 1, "=") && !all.is(at + 3, "SELECT")) {
             tests.add(equality(column, at + 2));
-        } else if (before > 0 && all.is(before, "=") && all.get(before - 1).kind() != TokenKind.WORD) {
+        } else if (before > 0
+                && all.is(before, "=")
+                && (all.get(before - 1).kind() != TokenKind.WORD || (all.is(before - 2, ".") && joinsGivenRows))) {
             tests.add(equality(column, before - 1));
-        } else if (all.is(at + 1, "IN") && !all.is(at + 2, "(")) {
+        } else if (all.is(at + 1, "IN") && (!all.is(at + 2, "(") || (all.is(at + 3, "SELECT") && joinsGivenRows))) {
             tests.add(equality(column, at + 2));
         } else if (all.is(at + 1, "IN") && !all.is(at + 3, "SELECT")) {
             IntStream.range(at + 2, all.size())
@@ -147,6 +162,7 @@ public final class SqlColumns {
             return found.equals(StoredValue.UNKNOWN)
                             && all.is(value + 1, ".")
                             && all.get(value).isName()
+                            && !joinsGivenRows
                     ? StoredValue.of(StoredValue.Kind.JOINED)
                     : found;
         }));

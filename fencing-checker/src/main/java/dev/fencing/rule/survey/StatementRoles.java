@@ -84,7 +84,7 @@ final class StatementRoles {
 
     private boolean isOfWorker(SurveyedStatement write) {
         if (claims.contains(write)
-                || write.tests(best.lease(), ColumnTest.Kind.LESS)
+                || (write.tests(best.lease(), ColumnTest.Kind.LESS) && !renews(write))
                 || !write.mayFind(best.status(), declared.claimedStatuses())) {
             return false;
         } else if (order.follows(write, claims, reaping)) {
@@ -108,6 +108,14 @@ final class StatementRoles {
                                 : write.tested().noneMatch(write::testsAge)));
     }
 
+    /** A renewal may compare the lease too, so that it never shortens it. */
+    private boolean renews(SurveyedStatement write) {
+        return hasToken
+                && write.compares(declared.epochColumn())
+                && write.fills(best.lease())
+                && !write.assigns(best.status());
+    }
+
     private boolean isReaper(SurveyedStatement write) {
         return write.tests(best.lease(), ColumnTest.Kind.LESS) || order.follows(write, reaping, claims);
     }
@@ -118,7 +126,8 @@ final class StatementRoles {
         } else if (declared.holderColumn()
                 .filter(column -> write.tests(column, ColumnTest.Kind.EQUALS, ColumnTest.Kind.COMPARED))
                 .isPresent()) {
-            return Role.WITH_NAME;
+            // The time of the claim may tell it from another one of the same holder.
+            return write.compares(best.lease()) ? Role.UNPROVED : Role.WITH_NAME;
         }
         // Java may compare the token of a locked row.
         List<SurveyedStatement> checks = table.all().stream()
@@ -194,7 +203,8 @@ final class StatementRoles {
                 default -> held;
             };
         }
-        return new InferredTable.Step(write, role, from, role == Role.CLAIM ? held.subList(0, 1) : after(write));
+        return new InferredTable.Step(
+                write, role, from, role == Role.CLAIM ? held.subList(0, 1) : after(write), order.jobs(write));
     }
 
     private List<String> after(SurveyedStatement write) {

@@ -76,6 +76,15 @@ public final class SurveyedStatement {
         return assigns(column) && !stores(column, StoredValue.Kind.NULL) && !stores(column, StoredValue.Kind.CONSTANT);
     }
 
+    boolean clears(String column) {
+        return stores(column, StoredValue.Kind.NULL) || value(column).equals(StoredValue.constant(""));
+    }
+
+    /** Whether it deletes old rows, and not the one of some job. */
+    boolean isPurge() {
+        return kind == Kind.DELETE && tested().anyMatch(this::testsAge) && tested().noneMatch(this::compares);
+    }
+
     public Stream<String> tested() {
         return tests.stream().map(ColumnTest::column);
     }

@@ -17,16 +17,19 @@ import dev.fencing.rule.survey.InferredTable;
 import dev.fencing.rule.survey.InferredTable.Role;
 import dev.fencing.rule.survey.JobTableSearch;
 import dev.fencing.rule.survey.SurveyedStatement;
+import dev.fencing.rule.survey.TableKeys;
 import dev.fencing.schema.Column;
 import dev.fencing.schema.DataType;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.SchemaChange;
 import dev.fencing.schema.Table;
+import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,16 +91,16 @@ public final class JobTableSurvey {
                         each -> each.variants().get(0).text().text(),
                         (one, other) -> one));
         JobTableSearch.Result found = program.sources()
-                .jobTables(new JobTableSearch(List.copyOf(updates.values()), queries, table -> key(table, schemas)));
+                .jobTables(new JobTableSearch(List.copyOf(updates.values()), queries, table -> keys(table, schemas)));
         List<SurveyedJobTable> tables = new ArrayList<>();
         for (ClaimTable table : declared.claims()) {
+            Optional<JobTableSearch.Table> seen = found.tables().stream()
+                    .filter(each -> table.name().matches(each.inferred().table().name()))
+                    .findFirst();
             tables.add(SurveyedJobTable.declared(
                     table,
-                    found.tables().stream()
-                            .map(JobTableSearch.Table::inferred)
-                            .filter(each -> table.name().matches(each.table().name()))
-                            .flatMap(each -> each.workers().stream())
-                            .collect(Collectors.toSet())));
+                    seen.map(each -> workers(each.inferred(), List.of())).orElse(Map.of()),
+                    seen.map(JobTableSearch.Table::testCalls).orElse(".worker(() -> …)")));
         }
         List<JobTableSearch.Table> undeclared = found.tables().stream()
                 .filter(each -> declared.claim(each.inferred().table().name()).isEmpty())
@@ -123,7 +126,8 @@ public final class JobTableSurvey {
                     table.steps().stream()
                             .map(step -> judged(table, step, faults))
                             .toList(),
-                    table.workers()));
+                    workers(table, faults),
+                    each.testCalls()));
         }
         return new Result(
                 tables,
@@ -172,6 +176,20 @@ public final class JobTableSurvey {
                 source.method(),
                 source.text(),
                 verdict(step.role(), rules));
+    }
+
+    private Map<String, Verdict> workers(InferredTable table, List<Fault> faults) {
+        Map<String, Verdict> worst = new HashMap<>();
+        for (InferredTable.Step step : table.steps()) {
+            if (step.role() == Role.CLAIM || step.role().isOfWorker()) {
+                Verdict verdict = judged(table, step, faults).verdict();
+                // A queue in memory may hide which worker runs a statement.
+                (step.jobs().isEmpty() ? table.workers() : step.jobs())
+                        .forEach(job ->
+                                worst.merge(job, verdict, (one, other) -> one.compareTo(other) < 0 ? one : other));
+            }
+        }
+        return worst;
     }
 
     private static Verdict verdict(Role role, Set<Rule> broken) {
@@ -226,28 +244,43 @@ public final class JobTableSurvey {
                 true);
     }
 
-    private Optional<List<String>> key(TableName table, List<Schema> schemas) {
-        return definitions(table, schemas)
+    private TableKeys keys(TableName table, List<Schema> schemas) {
+        List<String> primary = definitions(table, schemas)
                 .map(columns ->
                         columns.stream().filter(Column::inKey).map(Column::name).toList())
                 .filter(key -> !key.isEmpty())
-                .findFirst();
+                .findFirst()
+                .orElse(List.of());
+        List<Tokens> statements = scripts(table)
+                .flatMap(each -> each.statements().stream())
+                .filter(each -> !each.dataOnly())
+                .map(each -> each.tokens())
+                .toList();
+        return TableKeys.of(table, primary, statements);
     }
 
     /**
      * Returns the columns of each definition. Many projects create their tables in scripts that no migration tool runs.
      */
     private Stream<List<Column>> definitions(TableName table, List<Schema> schemas) {
-        Pattern named = Pattern.compile(table.name(), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
-        Stream<List<Column>> ofScripts = group.stream()
-                .flatMap(each -> each.inputs().scripts().stream())
-                .filter(each -> named.matcher(each.text().chars()).find())
-                .flatMap(each -> ParsedScript.of(each, 0).schemaSteps().stream())
+        Stream<List<Column>> ofScripts = scripts(table)
+                .flatMap(each -> each.schemaSteps().stream())
                 .flatMap(step -> step.changes().stream())
                 .flatMap(change -> change instanceof SchemaChange.CreateTable create && table.matches(create.table())
                         ? Stream.of(create.columns())
                         : Stream.empty());
         return Stream.concat(
                 schemas.stream().flatMap(each -> each.tables(table).stream()).map(Table::columns), ofScripts);
+    }
+
+    private Stream<ParsedScript> scripts(TableName table) {
+        Pattern named = Pattern.compile(table.name(), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
+        return group.stream()
+                .map(LoadedModule::inputs)
+                .flatMap(inputs -> Stream.concat(
+                        inputs.scripts().stream(),
+                        inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.texts().stream())))
+                .filter(each -> named.matcher(each.text().chars()).find())
+                .map(each -> ParsedScript.of(each, 0));
     }
 }

@@ -1,4 +1,4 @@
-package dev.fencing.rule.check;
+package dev.fencing.rule.survey;
 
 import dev.fencing.rule.SurveyedJob.Form;
 import dev.fencing.rule.parse.ParsedSql;
@@ -39,13 +39,15 @@ public final class SqlForms {
 
     private static Form of(Write write) {
         if (write instanceof Write.Update update) {
-            return of(update.condition(), update.assignments(), Form.BY_KEY);
+            return of(update.condition(), update.assignments(), byKey(update.assignments()));
         } else if (write instanceof Write.Delete delete) {
             return of(delete.condition(), List.of(), Form.DELETES_BY_KEY);
         } else if (write instanceof Write.Insert insert) {
             return insert.onExisting() instanceof Write.OnExisting.Updates updates
                     ? ofUpsert(updates.condition(), updates.assignments())
-                    : insert.onExisting() instanceof Write.OnExisting.Assigns ? Form.BY_KEY : Form.INSERTS;
+                    : insert.onExisting() instanceof Write.OnExisting.Assigns assigns
+                            ? byKey(assigns.assignments())
+                            : Form.INSERTS;
         } else if (write instanceof Write.Merge merge) {
             return riskiest(merge.branches().stream()
                     .map(branch -> branch instanceof Write.Branch.Updates updates
@@ -56,7 +58,28 @@ public final class SqlForms {
     }
 
     private static Form ofUpsert(Condition condition, List<Assignment> assignments) {
-        return condition.parts().isEmpty() ? Form.BY_KEY : of(condition, assignments, Form.BY_KEY);
+        return condition.parts().isEmpty() ? byKey(assignments) : of(condition, assignments, byKey(assignments));
+    }
+
+    /** A late run cannot set back what the database computes from the current row and its own clock. */
+    private static Form byKey(List<Assignment> assignments) {
+        return assignments.stream().anyMatch(SqlForms::adds)
+                        && assignments.stream()
+                                .allMatch(each -> adds(each)
+                                        || (each.value().isAny(0, SqlColumns.CLOCKS) && !isGiven(each.value())))
+                ? Form.ADDS
+                : Form.BY_KEY;
+    }
+
+    /** Recognises {@code n = n + step}, also inside MySQL's {@code LAST_INSERT_ID}. */
+    private static boolean adds(Assignment assignment) {
+        Tokens value = assignment.value();
+        int at = value.is(0, "LAST_INSERT_ID") ? 2 : 0;
+        at += value.is(at + 1, ".") && !value.is(at, "EXCLUDED") ? 2 : 0;
+        return assignment.added().isPresent()
+                || (value.is(at + 1, "+")
+                        && value.get(at).isName()
+                        && value.nameOf(value.get(at)).equals(assignment.column()));
     }
 
     private static Form of(Condition condition, List<Assignment> assignments, Form byKey) {
