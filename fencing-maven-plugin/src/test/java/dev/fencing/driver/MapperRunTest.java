@@ -226,7 +226,7 @@ class MapperRunTest extends CheckedFolder {
                 .extracting(f -> f.rule().id())
                 .containsExactly("MissingEpochPredicate", "MissingEpochPredicate");
         assertThat(report.findings())
-                .extracting(f -> f.finding().message().contains("must not depend on an <if>"))
+                .extracting(f -> f.finding().message().contains("depending on an <if>"))
                 .containsExactly(true, false);
         assertThat(report.writes()).isEqualTo(Map.of(WriteStatus.FENCED, 1L, WriteStatus.VIOLATING, 2L));
     }

@@ -93,7 +93,9 @@ final class SqlTextChecker {
                             Rule.UnverifiableSql,
                             use.at(),
                             "The SQL executed here is unknown, so it may write a fenced table.",
-                            "Use SQL that is written in the source, or annotate the parameter with @ExecutesSql to check the callers.")
+                            text.parameters().isEmpty()
+                                    ? "Use constant SQL, or build it in this method, where no other code can change it."
+                                    : "Annotate the parameter that has the SQL with @ExecutesSql, so that the callers are checked.")
                     .in(file));
         }
     }

@@ -172,7 +172,7 @@ public final class CounterCheck {
                                                 .distinct()
                                                 .sorted()
                                                 .collect(Collectors.joining(", and "))
-                                        + ". Then generate the next migration, with fencing.guardMode=none (--guard-mode none) unless you want guards. If each row belongs to one job, add oneJobPerRow = true to @FencedTable instead. Fence.TRANSACTION needs neither.")));
+                                        + ". If the counter does not exist yet, generate the next migration, with fencing.guardMode=none (--guard-mode none) unless you want guards.")));
     }
 
     private static String describe(Set<Source> sources) {

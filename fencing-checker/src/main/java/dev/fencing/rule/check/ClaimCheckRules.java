@@ -54,7 +54,9 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                 ? ", and its claim check " + flawed.why() + "."
                 : " without checking the claim, and is not known to run in a fenced transaction.";
         return Optional.of(Diagnostic.of(
-                declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite, subject + problem, advice(write)));
+                declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite,
+                subject + problem,
+                advice(write, result, declarations.claims().isEmpty())));
     }
 
     /**
@@ -90,7 +92,7 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                         Rule.UnfencedInsert,
                         "A stale worker can add a row to " + declared.tableInMessages() + " with this "
                                 + WriteKindNames.of(write) + ": " + reason + ".",
-                        advice(write)));
+                        advice(write, result, false)));
     }
 
     /**
@@ -101,7 +103,8 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
         return origin.context().inFencedTransaction() && write.isTopLevel();
     }
 
-    private Advice advice(Write.ToTable write) {
+    /** @param usesRuntime whether the declarations show that the runtime's transactions are the table's fence */
+    private Advice advice(Write.ToTable write, ClaimCheck.Result result, boolean usesRuntime) {
         String useTransaction = "Execute it on tx.connection() of a FencedTransaction";
         if (write instanceof Write.NeverFenced) {
             return Advice.of(
@@ -111,7 +114,11 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
         }
         boolean hasCode =
                 origin instanceof SqlOrigin.Code code && code.java().method().isEmpty();
-        String start = (hasCode ? useTransaction + ", or check" : "Check") + " the claim in the statement"
+        boolean hasCheck = result instanceof ClaimCheck.Flawed || result instanceof ClaimCheck.Checked;
+        if (hasCode && usesRuntime && !hasCheck) {
+            return Advice.of(useTransaction + ".");
+        }
+        String start = (hasCheck ? "Write the claim check like this" : "Check the claim in the statement")
                 + (declarations.claims().isEmpty() ? " and declare the claim table: " : ": ");
         Optional<ClaimTable> claims = declarations.claims().stream().findFirst();
 

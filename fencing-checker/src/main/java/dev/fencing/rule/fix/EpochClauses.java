@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * Builds the edits that add the epoch to the clauses of one statement. Methods return a list of candidates, each of
@@ -71,8 +72,46 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         List<List<Edit>> candidates = new ArrayList<>();
         comparison(condition).ifPresent(edit -> candidates.add(List.of(edit)));
         wrongEpoch.filter(c -> isWithin(c, condition)).ifPresent(c -> candidates.add(List.of(Edits.replace(c, epoch))));
+        misplacedOr(condition)
+                .ifPresent(or -> comparison(condition).ifPresent(edit -> candidates.add(List.of(or, edit))));
         candidates.add(and(condition, predicate));
         return candidates;
+    }
+
+    /**
+     * Replaces the OR of {@code id = ? OR epoch < ?} by AND. Appending the predicate would satisfy the proof, but leave
+     * a statement that changes every row.
+     */
+    private Optional<Edit> misplacedOr(Tokens condition) {
+        int from = layout.indexAt(condition.start());
+        int to = from + condition.size();
+        List<Integer> ors =
+                layout.indexesOf("OR").stream().filter(i -> from < i && i < to).toList();
+        if (ors.size() != 1
+                || IntStream.range(from, to)
+                                .filter(i -> layout.isNamed(i, epochColumn))
+                                .count()
+                        != 1) {
+            return Optional.empty();
+        }
+        int or = ors.get(0);
+        return (isOnlyComparison(from, or) && selectsRows(or + 1))
+                        || (selectsRows(from) && isOnlyComparison(or + 1, to))
+                ? Optional.of(Edits.replace(layout.tokens().part(or, or + 1), "AND"))
+                : Optional.empty();
+    }
+
+    /** A branch such as {@code :epoch IS NULL} bypasses the fence instead, and would match no row after an AND. */
+    private boolean selectsRows(int start) {
+        int column = layout.tokens().is(start + 1, ".") ? start + 2 : start;
+        return layout.tokens().isAny(column + 1, "=", "IN")
+                && layout.tokens().get(column).isName()
+                && (layout.isParameter(column + 2) || layout.tokens().is(column + 2, "("));
+    }
+
+    private boolean isOnlyComparison(int from, int to) {
+        return !layout.has(from, to, "AND")
+                && comparison(layout.tokens().part(from, to)).isPresent();
     }
 
     /**

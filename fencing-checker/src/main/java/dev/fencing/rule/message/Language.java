@@ -1,5 +1,7 @@
 package dev.fencing.rule.message;
 
+import java.util.List;
+
 /** Spells the pieces of code in a fix for the language of the file that has the finding. */
 public enum Language {
     JAVA,
@@ -10,8 +12,13 @@ public enum Language {
     }
 
     public String nonJobWriter(String table, boolean background) {
-        return "@NonJobWriter(tables = " + array("\"" + table + "\"") + ", reason = \"…\""
-                + (background ? ", background = true)" : ")");
+        return nonJobWriter(List.of(table), background);
+    }
+
+    public String nonJobWriter(List<String> tables, boolean background) {
+        String names = "\"" + String.join("\", \"", tables) + "\"";
+        return "@NonJobWriter(tables = " + (this == JAVA && tables.size() > 1 ? "{" + names + "}" : array(names))
+                + ", reason = \"…\"" + (background ? ", background = true)" : ")");
     }
 
     /** Returns an array of one element in an annotation. */

@@ -151,9 +151,8 @@ public final class Messages {
                 "A trigger or rule" + firesOn.map(name -> " on " + name).orElse("") + " writes " + table.name()
                         + ", and its " + kind + " is not fenced because " + reason + ".",
                 epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn()
-                                        + wording.escaped(" < ") + session + ", or write ")
-                                .orElse("Write ")
-                        + table.name() + " from the code that holds the claim.");
+                                + wording.escaped(" < ") + session)
+                        .orElse("Write " + table.name() + " from the code that holds the claim."));
     }
 
     /**
@@ -283,8 +282,8 @@ public final class Messages {
 
     /** Returns the sentence to add to a finding that affects only some variants of a dynamic statement. */
     public static String onlySomeVariants(Notation notation) {
-        return "Only some variants of this dynamic SQL are affected: the fence must not depend on "
-                + (notation == Notation.SQL_MAP ? "a " : "an ") + dynamicElement(notation) + ".";
+        return "Only some variants are affected, depending on " + (notation == Notation.SQL_MAP ? "a " : "an ")
+                + dynamicElement(notation) + ".";
     }
 
     /**

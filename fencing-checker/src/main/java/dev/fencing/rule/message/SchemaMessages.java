@@ -20,9 +20,7 @@ public final class SchemaMessages {
                         ? "Remove the referential action, and write " + table.name()
                                 + " with the epoch predicate first."
                         : "Check this SQL together with the Java sources, with a build plugin or the command line. The"
-                                + " key can then stay, and the code that changes " + parent + " needs @FencedJob or"
-                                + " @NonJobWriter(tables = \"" + table.name() + "\", reason = \"…\"). Or remove the"
-                                + " referential action.");
+                                + " key can then stay, and the code that changes " + parent + " is checked instead.");
     }
 
     public static Diagnostic columnChanged(TableName table, String column, String change, String advice) {
@@ -86,7 +84,8 @@ public final class SchemaMessages {
                         + (table instanceof DeclaredTable.Fenced
                                 ? "rejects every fenced write."
                                 : "passes no claim check."),
-                "Declare it as " + table.epochColumn() + " bigint NOT NULL DEFAULT 0");
+                "Declare it as " + table.epochColumn() + " bigint NOT NULL DEFAULT 0"
+                        + "\nIf this migration is already applied, alter the column in a new one.");
     }
 
     private static String columnType(DeclaredTable table) {

@@ -128,6 +128,7 @@ final class RefusedCode {
                 .sorted(Comparator.comparing((Refused each) -> each.writer().path())
                         .thenComparing(each -> each.writer().start()))
                 .toList();
+        // These texts are hashed below, so stored baselines depend on their wording.
         List<String> writes = sorted.stream()
                 .map(each -> (each.kind().equals("CALL") ? "a call" : each.kind()) + " in "
                         + each.writer().name())
@@ -142,14 +143,13 @@ final class RefusedCode {
             remedy.add("In a job, an update must compare and set the epoch.");
         }
         if (needs.contains(Need.MARK)) {
-            remedy.add("In a job, write in a fenced transaction, or present the epoch first in the same transaction:");
+            remedy.add("In a job, present the epoch first in the same transaction:");
             onPostgreSql.forEach(each -> remedy.add(
                     each
                             ? "    SELECT set_config('fencing.epoch', CAST(? AS TEXT), true)"
                             : "    SET @fencing_epoch = ?    -- and afterwards: SET @fencing_epoch = NULL"));
         }
-        remedy.add(
-                "Outside a job, use a Spring bean with @NonJobWriter and Fencing's runtime, and call it from another bean. Or execute this first in the same transaction:");
+        remedy.add("Outside a job, execute this first in the same transaction:");
         onPostgreSql.forEach(each -> remedy.add(
                 each
                         ? "    SELECT set_config('fencing.non_job', 'on', true)"

@@ -16,10 +16,8 @@ import java.util.stream.Stream;
 public record JobAdvice(CallGraph graph) {
 
     static final String WITHOUT_SPRING = "Take a lease with NamedLeases.runIfFree, and do the work inside"
-            + " FencingDataSource.runFenced, because @FencedJob does nothing without Spring. The work must get its"
-            + " connections from that FencingDataSource. In Quarkus, wrap the driver instead, because Hibernate"
-            + " bypasses a wrapped pool. The explain page 'quarkus-and-micronaut' leads to examples, and 'runtime' has"
-            + " one for plain JDBC.";
+            + " FencingDataSource.runFenced, on connections of that FencingDataSource. @FencedJob does nothing without"
+            + " Spring. For examples, see the explain pages 'runtime' and 'quarkus-and-micronaut'.";
 
     /** Returns the annotation for the method itself. */
     String annotation(Member member) {
@@ -50,8 +48,7 @@ public record JobAdvice(CallGraph graph) {
     String moveOneUnit(Member member) {
         String move = "Move one unit of the work to a method of another bean with ";
         return graph.body(member).syntax().calls().stream().anyMatch(call -> BackgroundWork.takesItem(call.name()))
-                ? move + annotation(lease(member) + "-#{#item.id}", "WAIT")
-                        + ", where item is its parameter. With a constant name, calls for other items could be skipped."
+                ? move + annotation(lease(member) + "-#{#item.id}", "WAIT") + ", where item is its parameter."
                 : move + forLauncher(member)
                         + ". If each call has an item of its own, end the name with its id, such as -#{#item.id}.";
     }

@@ -4,12 +4,18 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.rule.message.Language;
 import dev.fencing.table.FencedTable;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The fixes for JPA findings. {@code JpaFixesTest} applies each of them and runs it on Hibernate. */
 public final class OrmMessages {
 
-    public static final String MUTABLE = "Remove @Immutable, and change the entity in a fenced transaction.";
+    public static final String MUTABLE = "Remove @Immutable.";
+
+    public static final String REENTRANT = "Declare the table with comparison = EpochComparison.REENTRANT.";
     public static final String NATIVE_UPDATE =
             "Use a native query, such as @Query(nativeQuery = true) or createNativeQuery, with the names of the table and its columns."
                     + " With a JPQL update in a repository, the application fails to start.";
@@ -26,13 +32,31 @@ public final class OrmMessages {
         return new FencedJobMethods(graph).isLifecycleCallback(member)
                 ? "To run a job at startup, use a @FencedJob method with "
                         + PathMessages.language(member).startupListener() + " instead."
-                : "Make it a public instance method of a bean, and remove final from it and its class. A record is final.";
+                : makeOverridable(member);
+    }
+
+    private static String makeOverridable(Member member) {
+        String name = PathMessages.name(member);
+        if (PathMessages.language(member) == Language.KOTLIN) {
+            return "Make " + name + " a public, open function of an open bean class.";
+        }
+        List<String> modifiers = Stream.of("private", "static", "final")
+                .filter(each -> SourceText.hasModifier(
+                        member.in().file(), member.method().span(), each))
+                .toList();
+        return modifiers.isEmpty()
+                ? "Make " + member.in().type().name() + " an ordinary class that is not final."
+                : "Remove " + String.join(" and ", modifiers) + " from " + name + ".";
+    }
+
+    /** The fix for a change to an immutable entity. With an epoch column, that annotation keeps dirty checking off. */
+    public static String storeChange(FencedTable table) {
+        return table.hasEpochColumn() ? "Write the change with a native UPDATE instead." : MUTABLE;
     }
 
     public static String useLockedLoad(FencedTable table) {
-        return "Load the entity with LockedLoad in a fenced transaction"
-                + (table.comparison() == FencedTable.Comparison.STRICT ? " and declare the table REENTRANT" : "")
-                + ", or declare the table with fence = Fence.TRANSACTION. If no job runs this code, annotate its class with @NonJobWriter.";
+        return "Load the entity with LockedLoad in a fenced transaction."
+                + (table.comparison() == FencedTable.Comparison.STRICT ? " " + REENTRANT : "");
     }
 
     public static String mapEpoch(FencedTable table) {

@@ -10,9 +10,11 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.ProxyTracer;
+import dev.fencing.code.execution.Roles;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
@@ -36,16 +38,14 @@ import java.util.stream.Stream;
 public final class PathFixes {
 
     private static final int LISTED = 10;
-    private static final String NAME_PER_MESSAGE =
-            " To handle messages in parallel, end the name with the message's id, such as -#{#message.id}.";
+
     private static final String USE_POOL =
             "In a job, use the application's own DataSource, and take each connection inside the job.";
     private static final String CARRY_COROUTINE =
             " For a coroutine, create its dispatcher in the job: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
 
     private static final String PARTIAL_VIEW =
-            " The compiler sees only this module. If the callers are in other modules,"
-                    + " leave this check to the Maven or Gradle plugin, which sees the whole build.";
+            " If its callers are in other modules, leave this check to the Maven or Gradle plugin.";
 
     private final CallGraph graph;
     private final Contexts contexts;
@@ -119,22 +119,45 @@ public final class PathFixes {
         return switch (route.start()) {
             case JOB -> stay(chain);
             case ESCAPED -> escaped(route, chain);
-            case UNFENCED -> "Write only tables that are not fenced here, or move the write out of runUnfenced.";
+            case UNFENCED -> "Move the write out of runUnfenced.";
             case UNPROXIED -> OrmMessages.allowProxy(route.step().member(), graph);
-            case CLAIMED, ASSUMED ->
-                "Run it in a @FencedJob method, or replace FencedJobs.executeIfFree with executeFencedIfFree."
-                        + " Without Spring, write on tx.connection() of a FencedTransaction.";
+            case CLAIMED, ASSUMED -> underClaim(route.first().member());
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN ->
                 startJob(route)
                         + (messages.handOff(chain.subList(1, chain.size())).isPresent() ? " " + stay(chain) : "");
             case NON_JOB, REQUEST, EVENT -> Names.capitalize(declare(route, chain, false));
-            case UNCALLED -> startJob(route);
+            case UNCALLED -> messages.isOnOtherPool(chain) ? USE_POOL : startJob(route);
             case UNKNOWN -> ofUnknown(route, chain);
         };
     }
 
     private String declare(ReportedPath route, List<PathStep> chain, boolean background) {
-        return writers.declare(chain, route.steps().size() - 1, background);
+        return writers.declare(chain, route.steps().size() - 1, tables(route.step()), background);
+    }
+
+    /** A call has one finding however many tables it writes, and that goes only if the writer names them all. */
+    private List<String> tables(PathStep step) {
+        Stream<PathStep> others = paths.steps(step.member()).stream()
+                .filter(each -> each.at().span().equals(step.at().span())
+                        && each.reach().cover() == step.reach().cover()
+                        && each.reach().open().isEmpty()
+                        && !each.reach().table().hasEpochColumn());
+        return Stream.concat(Stream.of(step), others)
+                .map(PathStep::table)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the fix for code that has a claim, but writes on a connection that does not check it. */
+    private String underClaim(Member member) {
+        if (graph.body(member).syntax().calls().stream()
+                .anyMatch(call -> call.name().equals("executeIfFree"))) {
+            return "Replace FencedJobs.executeIfFree with executeFencedIfFree.";
+        }
+        return SpringPresence.of(graph).isAbsent(member)
+                        || new Roles(graph.module()).takes(member, FencingRuntime.TRANSACTION)
+                ? "Write on tx.connection() of a FencedTransaction."
+                : "Run it in a fenced transaction, such as that of a @FencedJob method.";
     }
 
     /** The fix keeps its condition, because declaring a job to be a non-job writer would leave it unfenced. */
@@ -151,7 +174,9 @@ public final class PathFixes {
             return subject + " is a job, " + uncapitalize(startJob(route));
         }
         return subject + " is not a job, "
-                + (isWarning ? writers.on(first.member(), first.reach(), false) : declare(route, chain, false));
+                + (isWarning
+                        ? writers.on(first.member(), first.reach(), tables(first), false)
+                        : declare(route, chain, false));
     }
 
     /** A framework may call an annotated method for its neighbour, as it calls a fallback. */
@@ -221,7 +246,7 @@ public final class PathFixes {
                 ? stay(chain)
                 : "If no job runs this code, "
                         + (messages.isAsynchronous(first.member()) && writers.fits(first.member())
-                                ? writers.on(first.member(), first.reach(), true)
+                                ? writers.on(first.member(), first.reach(), tables(first), true)
                                 : declare(route, chain, certain));
     }
 
@@ -232,7 +257,7 @@ public final class PathFixes {
                         + jobs.annotation(step.member()) + "." + jobs.changeResult(step.member())
                 : "Give the task a lease of its own: move its work to a method of another bean with "
                         + jobs.forListener(step.member())
-                        + ". To run tasks in parallel, end the name with the id of their item, such as -#{#item.id}.";
+                        + ".";
     }
 
     /** Returns how to keep a write in its job. */
@@ -247,9 +272,9 @@ public final class PathFixes {
                 .map(async -> jobs.hasDeferredResult(async)
                         ? "In a job, write on the job's thread: remove the annotation that makes "
                                 + PathMessages.name(async)
-                                + " asynchronous. To use another thread, pass the task through CurrentJob.carry(task), and wait for it."
-                        : "In a job, write on the job's thread, or give the asynchronous " + PathMessages.name(async)
-                                + " a lease of its own with " + jobs.annotation(async) + ".")
+                                + " asynchronous."
+                        : "Give the asynchronous " + PathMessages.name(async) + " a lease of its own with "
+                                + jobs.annotation(async) + ".")
                 .orElse(
                         messages.handOff(chain)
                                         .filter(step -> new HandOffs(graph).isCertain(step.member(), step.at()))
@@ -283,7 +308,6 @@ public final class PathFixes {
         return "Annotate " + PathMessages.name(member) + " with "
                 + (listens ? jobs.forListener(member) : jobs.annotation(member)) + "."
                 + jobs.changeResult(member)
-                + (listens ? NAME_PER_MESSAGE : "")
                 + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
     }
 

@@ -34,12 +34,13 @@ public record RequestAdvice(CallGraph graph, Declarations declarations) {
                 : Optional.empty();
     }
 
-    private static String advice(Finding finding, Member member, List<FencedTable> tables) {
+    private String advice(Finding finding, Member member, List<FencedTable> tables) {
         String annotation = PathMessages.language(member)
                 .nonJobWriter(tables.size() == 1 ? tables.get(0).name().toString() : "…", false);
         return Initiators.ONLY_REQUESTS
                 + (finding.rule() == Rule.UnfencedWrite
-                        ? "Annotate " + PathMessages.name(member) + " with " + annotation
+                        ? Names.capitalize(new WriterAdvice(graph, PathMessages.language(member))
+                                        .inPlace(member, tables.get(0)))
                                 + ", and leave the epoch column unchanged."
                         : "Give them a method of their own that leaves the epoch column unchanged, and annotate it with "
                                 + annotation + ".");

@@ -13,6 +13,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.message.Language;
 import dev.fencing.rule.message.SwitchedOff;
+import dev.fencing.table.FencedTable;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -26,15 +27,19 @@ public final class WriterAdvice {
     private final Components beans;
     private final Language language;
 
-    WriterAdvice(CallGraph graph, Language language) {
+    public WriterAdvice(CallGraph graph, Language language) {
         this.language = language;
         this.graph = graph;
         this.beans = Components.of(graph);
     }
 
-    /** Returns the annotation for a table. */
-    String annotation(Reach reach, boolean background) {
-        return language.nonJobWriter(reach.table().name().toString(), background);
+    /** Returns the advice for a method that must itself be the writer, without its capital letter and full stop. */
+    public String inPlace(Member member, FencedTable table) {
+        List<String> tables = List.of(table.name().toString());
+        return isWriter(member)
+                ? extend(member, tables)
+                : "annotate " + (member.method().isPrivate() ? "its class" : PathMessages.name(member)) + " with "
+                        + language.nonJobWriter(tables, false);
     }
 
     /** Returns what the annotation switches off, as a sentence after a space. No job may ignore an epoch column. */
@@ -53,7 +58,7 @@ public final class WriterAdvice {
      * @param chain the steps from the entry point to the write
      * @param reported the position in the chain of the step that has the finding
      */
-    String declare(List<PathStep> chain, int reported, boolean background) {
+    String declare(List<PathStep> chain, int reported, List<String> tables, boolean background) {
         Reach reach = chain.get(reported).reach();
         // The method of the finding is best, then those that call it, and then those that it calls.
         List<Member> candidates = IntStream.concat(
@@ -68,15 +73,14 @@ public final class WriterAdvice {
                 .toList();
         return candidates.isEmpty()
                 ? "move the write to a public method of another bean, and annotate that with "
-                        + annotation(reach, background) + "." + effect(reach, background)
-                : on(candidates.get(0), reach, background);
+                        + language.nonJobWriter(tables, background) + "." + effect(reach, background)
+                : on(candidates.get(0), reach, tables, background);
     }
 
     /** Returns the advice for one method, without its capital letter. */
-    String on(Member member, Reach reach, boolean background) {
-        if (!new Roles(graph.module()).nonJobTables(member).isEmpty() && !reach.isCovered()) {
-            return "add \"" + reach.table().name() + "\" to the tables of the @NonJobWriter on "
-                    + PathMessages.name(member) + ".";
+    String on(Member member, Reach reach, List<String> tables, boolean background) {
+        if (isWriter(member) && !reach.isCovered()) {
+            return extend(member, tables) + ".";
         }
         boolean orClass = !reach.isCovered()
                 && !background
@@ -87,12 +91,21 @@ public final class WriterAdvice {
                                 "starts no work " + member.className(),
                                 () -> Member.of(member.in()).stream().noneMatch(new HandOffs(graph)::startsWork));
         return "annotate " + PathMessages.name(member) + (orClass ? " or its class" : "") + " with "
-                + annotation(reach, background) + "." + effect(reach, background);
+                + language.nonJobWriter(tables, background) + "." + effect(reach, background);
     }
 
     /** Whether the table depends on a type argument, so that the method serves other tables too. */
     public static boolean isGeneric(PathStep step) {
         return step.reach().open().filter(open -> !open.variable().isEmpty()).isPresent();
+    }
+
+    private boolean isWriter(Member member) {
+        return !new Roles(graph.module()).nonJobTables(member).isEmpty();
+    }
+
+    private static String extend(Member member, List<String> tables) {
+        return "add \"" + String.join("\", \"", tables) + "\" to the tables of the @NonJobWriter on "
+                + PathMessages.name(member);
     }
 
     /** A call that an object makes on itself passes no proxy. */

@@ -60,7 +60,7 @@ public record ChangeCheck(OrmAnalysis orm, FileFindings findings, OrmWrites reco
                             site.at().span(),
                             table.name(),
                             "Hibernate discards this change, because " + name + " is @Immutable.",
-                            OrmMessages.MUTABLE);
+                            OrmMessages.storeChange(table));
                     continue;
                 }
                 boolean epoch = own

@@ -61,23 +61,21 @@ public record EntityCheck(ProgramIndex module, Declarations declarations) {
             if (mapping != EpochMapping.SAFE || strict) {
                 String name = table.get().name().toString();
                 body.problems()
-                        .add(
-                                new Problem(
-                                        Rule.MutableFencedEntity,
-                                        at,
-                                        Optional.of(name),
-                                        mapping == EpochMapping.WRITABLE
-                                                ? known.type().name() + " maps the epoch column of " + name
-                                                        + " as writable, so saving it can restore an old epoch."
-                                                : "Dirty checking writes "
-                                                        + known.type().name() + " to the fenced table " + name
-                                                        + " without an epoch predicate.",
-                                        Optional.of(
-                                                (mapping == EpochMapping.SAFE
-                                                                ? ""
-                                                                : OrmMessages.mapEpoch(table.get()) + " ")
-                                                        + (strict ? "Declare the table REENTRANT. " : "")
-                                                        + "Or declare it with fence = Fence.TRANSACTION, which needs no epoch column.")));
+                        .add(new Problem(
+                                Rule.MutableFencedEntity,
+                                at,
+                                Optional.of(name),
+                                mapping == EpochMapping.WRITABLE
+                                        ? known.type().name() + " maps the epoch column of " + name
+                                                + " as writable, so saving it can restore an old epoch."
+                                        : "Dirty checking writes "
+                                                + known.type().name() + " to the fenced table " + name
+                                                + " without an epoch predicate.",
+                                Optional.of(
+                                        mapping == EpochMapping.SAFE
+                                                ? OrmMessages.REENTRANT
+                                                : OrmMessages.mapEpoch(table.get())
+                                                        + (strict ? " " + OrmMessages.REENTRANT : ""))));
             }
         }
     }
@@ -109,8 +107,7 @@ public record EntityCheck(ProgramIndex module, Declarations declarations) {
                                     annotation.span(),
                                     Optional.of(table),
                                     cascadeMessage(table),
-                                    Optional.of(REMOVE_CASCADE
-                                            + " To keep them, declare the table with fence = Fence.TRANSACTION."))));
+                                    Optional.of(REMOVE_CASCADE))));
         }
     }
 

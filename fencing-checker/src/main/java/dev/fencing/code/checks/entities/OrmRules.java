@@ -1,6 +1,9 @@
 package dev.fencing.code.checks.entities;
 
+import dev.fencing.code.checks.advice.Initiators;
 import dev.fencing.code.checks.advice.OrmMessages;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.advice.WriterAdvice;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Contexts.Context;
@@ -9,6 +12,7 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Roles;
+import dev.fencing.code.execution.Start;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
@@ -17,6 +21,7 @@ import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -49,7 +54,9 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
                     .filter(entity -> entities.fenced(entity.rows()).contains(table))
                     .toList();
             if (byJob && (!locked || table.comparison() == FencedTable.Comparison.STRICT)) {
-                return Optional.of(new Fault("without checking the row's epoch", OrmMessages.useLockedLoad(table)));
+                return Optional.of(new Fault(
+                        "without checking the row's epoch",
+                        locked ? OrmMessages.REENTRANT : fixUnlocked(write, table, mapped)));
             } else if (mapped.isEmpty()
                     || mapped.stream()
                             .anyMatch(entity -> entities.epochMapping(entity, table) == EpochMapping.WRITABLE)) {
@@ -59,6 +66,24 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
             }
         }
         return byJob ? forbidden(write.member(), table) : Optional.empty();
+    }
+
+    /** Chooses the fix for the write of a row that was not locked, by who runs it and how the entity is mapped. */
+    private String fixUnlocked(Mention write, FencedTable table, List<Entity> mapped) {
+        Member member = write.member();
+        Set<Context> callers = orm.scopes().at(member, write.at());
+        boolean byJob = roles.isJob(member)
+                || callers.stream()
+                        .anyMatch(each -> each.isFenced() || each.start().isBackground());
+        String writer = new WriterAdvice(orm.graph(), PathMessages.language(member)).inPlace(member, table);
+        if (!byJob && !callers.isEmpty() && callers.stream().allMatch(each -> each.start() == Start.REQUEST)) {
+            return Initiators.ONLY_REQUESTS + Names.capitalize(writer) + ".";
+        }
+        // Hibernate would discard the changes to an immutable entity, however it was loaded.
+        String ofJob = mapped.stream().anyMatch(Entity::tracked)
+                ? OrmMessages.useLockedLoad(table)
+                : "Replace it with a @FencedWrite method whose native query is fenced by the claim's epoch.";
+        return byJob ? ofJob : ofJob + " If no job runs this code, " + writer + " instead.";
     }
 
     /** Whether the callers of a write tell its entity, and nothing about its own method affects the rules. */

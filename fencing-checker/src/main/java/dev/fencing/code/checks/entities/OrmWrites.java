@@ -60,8 +60,7 @@ public record OrmWrites(OrmAnalysis orm, FileFindings findings, FileWrites write
                         .map(fault -> table.hasEpochColumn()
                                 ? new Fault(
                                         fault.problem(),
-                                        "Use an explicit statement with the epoch predicate in a @FencedWrite method, or declare"
-                                                + " the table with fence = Fence.TRANSACTION.")
+                                        "Use an explicit statement with the epoch predicate in a @FencedWrite method.")
                                 : fault));
     }
 

@@ -182,7 +182,7 @@ public final class JobStartCheck {
         String fix = fenced
                 ? "Move what both jobs do into another method, and call that."
                 : Trees.isItself(origin)
-                        ? "Move the job to another bean, and call it there. Or move @FencedJob to the calling method."
+                        ? "Move the job to another bean, and call it there."
                         : "Inject the bean instead of creating it with new.";
         report(member, call.span(), paths.tables(job).stream().filter(any -> !fenced), message, fix, findings);
     }
@@ -224,16 +224,15 @@ public final class JobStartCheck {
             case JOB -> "a fenced transaction";
         };
         // A job that does several transactions, or is called by the method, cannot become the annotation.
-        String annotate =
-                start.call().filter(name -> here && name.equals("runIfFree")).isPresent()
-                        ? "Replace runIfFree with @FencedJob on the method, or "
-                        : "";
+        Optional<String> annotate = start.call()
+                .filter(name -> here && name.equals("runIfFree"))
+                .map(any -> "replace runIfFree with @FencedJob on the method.");
         String fix = switch (opener) {
             case METHOD_ANNOTATION ->
-                annotate + "remove @Transactional from the method"
-                        + (hasTransactionalClass(member) ? " and its class." : ".");
+                annotate.orElse("remove @Transactional from the method"
+                        + (hasTransactionalClass(member) ? " and its class." : "."));
             case CLASS_ANNOTATION ->
-                annotate + "annotate the method with @Transactional(propagation = Propagation.NOT_SUPPORTED).";
+                annotate.orElse("annotate the method with @Transactional(propagation = Propagation.NOT_SUPPORTED).");
             case TEMPLATE -> "start the job after the template has returned.";
             case STEP ->
                 "launch the whole batch job from a method with @FencedJob(transactions = FencedJob.Transactions.EACH),"

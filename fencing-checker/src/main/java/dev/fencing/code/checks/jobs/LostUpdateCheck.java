@@ -130,7 +130,7 @@ final class LostUpdateCheck {
                 table.name(),
                 "A job changes this " + name + " without a lock or a version, so it undoes what the @NonJobWriter "
                         + PathMessages.name(writer) + " commits between the job's read and its write.",
-                "Add a @Version field to " + name + ", or load it with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
+                "Load " + name + " with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
                         + " and in the writer. Put that lock on a new finder, because it fails outside a transaction.");
     }
 }

@@ -147,7 +147,7 @@ public final class UnlockedReadCheck {
         String message = "This write stores a value computed from an unlocked read of " + table
                 + ", so an update between the two is lost.";
         String fix =
-                "Read with SELECT ... FOR UPDATE or a pessimistic lock mode in the same transaction, use FencedRead, or compute the value in the UPDATE.";
+                "Lock the row when you read it, in the transaction of this write: with FOR UPDATE in SQL, or PESSIMISTIC_WRITE in JPA.";
         return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.of(fix));
     }
 

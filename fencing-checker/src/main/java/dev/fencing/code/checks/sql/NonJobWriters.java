@@ -98,28 +98,29 @@ public record NonJobWriters(ProgramIndex module) {
 
     private Optional<Finding> validate(Known in, List<Annotation> annotations, Declarations declared) {
         return annotation(in, annotations)
-                .flatMap(annotation -> problem(in, annotation, declared)
-                        .map(problem -> new Problem(
-                                        Rule.InvalidAllowance,
-                                        annotation.span(),
-                                        "This @NonJobWriter " + problem + ".",
-                                        "List the fenced tables that it writes, and say in the reason who writes them.")
-                                .in(in.file())));
+                .flatMap(annotation -> problem(in, annotation, declared).map(problem -> problem.in(in.file())));
     }
 
-    private Optional<String> problem(Known in, Annotation annotation, Declarations declared) {
+    private Optional<Problem> problem(Known in, Annotation annotation, Declarations declared) {
         List<String> tables = module.strings(annotation, "tables", in);
         if (tables.isEmpty()) {
-            return Optional.of("names no table");
+            return Optional.of(invalid(annotation, "names no table", "List the fenced tables that it writes."));
         }
         if (reason(in, annotation).isEmpty()) {
-            return Optional.of("has no reason");
+            return Optional.of(invalid(annotation, "has no reason", "Say in the reason who writes these tables."));
         }
         return tables.stream()
                 .filter(table -> declared.fenced(Names.table(table)).isEmpty()
                         && declared.claim(Names.table(table)).isEmpty())
                 .findFirst()
-                .map(table -> "names " + table + ", which is neither a fenced table nor a claim table");
+                .map(table -> invalid(
+                        annotation,
+                        "names " + table + ", which is neither a fenced table nor a claim table",
+                        "List only declared tables, spelled as in their declarations."));
+    }
+
+    private static Problem invalid(Annotation annotation, String problem, String fix) {
+        return new Problem(Rule.InvalidAllowance, annotation.span(), "This @NonJobWriter " + problem + ".", fix);
     }
 
     private boolean isInJobCode(MethodState body, Span at) {

@@ -143,7 +143,7 @@ public record SqlCheck(
                                 body);
             }
             if (use.is(SqlUse.Trait.RUN_BY_PROVIDER) && finding.rule() != Rule.UnfencedInsert) {
-                placed = placed.as(Rule.UnfencedWrite);
+                placed = ofProvider(placed);
             }
             if (use.is(SqlUse.Trait.UNKNOWN_COLUMNS) && finding.rule() == Rule.EpochNotAdvanced) {
                 placed = unread(placed);
@@ -155,7 +155,7 @@ public record SqlCheck(
             if (use.is(SqlUse.Trait.POSSIBLE)) {
                 placed = possible(placed, use.generated().orElseThrow());
             } else if (use.generated().isPresent()) {
-                placed = generated(placed, use.generated().get(), context(body, use));
+                placed = generated(placed, use.generated().get(), context(body, use), body.place());
             }
             if (use.generated().isPresent() && placed.statement().isPresent()) {
                 placed = placed.about(placed.statement().get().withoutText());
@@ -306,6 +306,16 @@ public record SqlCheck(
         return finding.saying(finding.message(), said);
     }
 
+    /** The provider chooses the connection, so the advice to use that of a fenced transaction cannot be followed. */
+    private Finding ofProvider(Finding finding) {
+        Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
+        return finding.rule() == Rule.UnfencedWrite
+                        && table.filter(each -> !each.hasEpochColumn()).isPresent()
+                ? finding.advising(
+                        "Move this statement from the mapping into a method, whose callers are then checked.")
+                : finding.as(Rule.UnfencedWrite);
+    }
+
     private static Finding unread(Finding finding) {
         return finding.as(Rule.UnverifiableWrite)
                 .saying(
@@ -322,7 +332,9 @@ public record SqlCheck(
                         "Use an explicit statement in a @FencedWrite method.");
     }
 
-    private Finding generated(Finding finding, String by, WriteContext context) {
+    private Finding generated(Finding finding, String by, WriteContext context, EnclosingMember place) {
+        String where =
+                place.permission() instanceof JavaPlace.Permission.FencedWrite ? "." : " in a @FencedWrite method.";
         String table = finding.table()
                 .map(name -> "The fenced table " + name + (finding.rule() == Rule.UnverifiableWrite ? " may be" : " is")
                         + " written by ")
@@ -331,7 +343,7 @@ public record SqlCheck(
         if (declared.filter(each -> !each.hasEpochColumn()).isPresent()) {
             return finding.saying(
                     table + by + ", and is not known to run in a fenced transaction.",
-                    "Write it in a @FencedWrite method, on tx.connection() of a FencedTransaction.");
+                    "Write it on tx.connection() of a FencedTransaction" + where);
         }
         if (declared.flatMap(each -> context.nonJobReason(each.name())).isPresent()) {
             return finding.saying(
@@ -339,7 +351,7 @@ public record SqlCheck(
                     "Use a statement that leaves out the epoch column.");
         }
         String message = table + by + ", whose generated SQL has no epoch predicate.";
-        return finding.saying(message, "Use an explicit statement with the epoch predicate in a @FencedWrite method.");
+        return finding.saying(message, "Use an explicit statement with the epoch predicate" + where);
     }
 
     private static String bindingFix(MethodState body, SqlUse use) {
