@@ -15,6 +15,7 @@ import dev.fencing.code.checks.claims.LockedQueryCheck;
 import dev.fencing.code.checks.claims.RepeatedKeyCheck;
 import dev.fencing.code.checks.claims.TicketFinders;
 import dev.fencing.code.checks.claims.WorkerCallCheck;
+import dev.fencing.code.checks.claims.WorkerFacts;
 import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.Suppressions;
@@ -175,8 +176,9 @@ public final class JavaChecker {
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         JobStartCheck jobStarts = new JobStartCheck(orm, paths);
+        WorkerFacts facts = new WorkerFacts(declaredSql, declarations, summaries, proofs.model());
         ClaimEntityCheck claimEntities =
-                new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, proofs.heldRows());
+                new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, proofs.heldRows(), facts);
         WorkerCallCheck workerCalls =
                 new WorkerCallCheck(declaredSql, declarations, queries, summaries, claimEntities.changes());
         FileChecker fileChecker = new FileChecker(
@@ -188,7 +190,7 @@ public final class JavaChecker {
         this.crossFile = new CrossFileChecker(
                 orm.graph(), writes, pathCheck, unreadCode, jobStarts, workerCalls, proofs.faults(), followsPaths);
         this.files = new EvaluatedFiles(program, sql, fileChecker, crossFile::needsEveryFile);
-        this.advice = new EpochAdvice(declaredSql, declarations, summaries, proofs.model());
+        this.advice = new EpochAdvice(facts, declarations);
         this.details = new FindingDetails(program, files, pathCheck, jobStarts);
         this.suppressions = suppressions;
     }

@@ -7,12 +7,16 @@ import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Explained;
+import dev.fencing.rule.result.RootCauses;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +27,7 @@ final class CompilerTrial {
     private final JavaChecker checker;
     private final Supplier<Module> modules;
     private final Declarations tables;
-    private @Nullable Trial trial;
+    private @Nullable Function<Finding, Explained> trial;
 
     CompilerTrial(JavaChecker checker, Supplier<Module> modules, Declarations tables) {
         this.checker = checker;
@@ -33,21 +37,36 @@ final class CompilerTrial {
 
     Explained explain(Finding finding) {
         if (trial == null) {
-            Module module = modules.get();
-            ProgramIndex index = ConfiguredModule.index(module);
-            Assumptions.of(index).beginTrial();
-            JavaChecker assuming = new JavaChecker(module, tables, LocalDate.now(ZoneId.systemDefault()), false);
-            trial = new Trial(
-                    index,
-                    findings(checker, index),
-                    findings(assuming, index),
-                    (path, offset) -> index.files().stream()
-                            .filter(file -> file.path().equals(path))
-                            .mapToInt(file -> (int)
-                                    file.text().substring(0, offset + 1).lines().count())
-                            .sum());
+            trial = run();
         }
-        return trial.explain(finding);
+        return trial.apply(finding);
+    }
+
+    private Function<Finding, Explained> run() {
+        Module module = modules.get();
+        ProgramIndex index = ConfiguredModule.index(module);
+        Assumptions.of(index).beginTrial();
+        JavaChecker assuming = new JavaChecker(module, tables, LocalDate.now(ZoneId.systemDefault()), false);
+        ToIntBiFunction<String, Integer> lines = (path, offset) -> index.files().stream()
+                .filter(file -> file.path().equals(path))
+                .mapToInt(file ->
+                        (int) file.text().substring(0, offset + 1).lines().count())
+                .sum();
+        List<Finding> all = findings(checker, index);
+        Trial compared = new Trial(index, all, findings(assuming, index), lines);
+        RootCauses causes = new RootCauses(all.stream()
+                .filter(each -> each.rule().defaultSeverity() == Severity.ERROR)
+                .toList());
+        // Error Prone may suppress the cause in a file that it has yet to visit, so no finding can be left to it.
+        return finding -> {
+            Explained own = compared.explain(finding);
+            return causes.of(finding)
+                    .map(cause -> new Explained(
+                            RootCauses.referringTo(
+                                    own.finding(), cause.path(), lines.applyAsInt(cause.path(), cause.start())),
+                            own.offers()))
+                    .orElse(own);
+        };
     }
 
     private static List<Finding> findings(JavaChecker checker, ProgramIndex index) {

@@ -92,6 +92,9 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                 .orElse("");
         return buildDescription(new SimpleDiagnosticPosition(finding.start()))
                 .setMessage(Offer.message(finding, explained.offers())
+                        + finding.order()
+                                .map(order -> "\n  order: " + order.describe())
+                                .orElse("")
                         + advice
                         + Offer.describe(explained.offers()).replace("\n", "\n    "))
                 .addFix(fix)

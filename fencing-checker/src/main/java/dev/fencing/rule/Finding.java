@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param code the Java code that it is about, for internal use; {@link #equals} ignores it
  * @param order the order of statements that shows it, for internal use; {@link #equals} ignores it
  * @param related another place that its message names, for internal use; {@link #equals} ignores it
+ * @param causality how it follows from other findings, for internal use; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -43,10 +44,47 @@ public record Finding(
         FixKind fixKind,
         Optional<CodeSummary> code,
         Optional<Interleaving> order,
-        Optional<Interleaving.Step> related) {
+        Optional<Interleaving.Step> related,
+        Causality causality) {
 
     public Finding {
         edits = List.copyOf(edits);
+    }
+
+    /** Creates a finding that follows from no other. */
+    public Finding(
+            Rule rule,
+            String path,
+            int start,
+            int end,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            List<Edit> edits,
+            Optional<StatementDigest> statement,
+            Optional<CallPaths> paths,
+            Optional<Indirection> indirection,
+            FixKind fixKind,
+            Optional<CodeSummary> code,
+            Optional<Interleaving> order,
+            Optional<Interleaving.Step> related) {
+        this(
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message,
+                remedy,
+                edits,
+                statement,
+                paths,
+                indirection,
+                fixKind,
+                code,
+                order,
+                related,
+                Causality.NONE);
     }
 
     /** Creates a finding that does not depend on other statements. */
@@ -276,6 +314,11 @@ public record Finding(
         return with(copy -> copy.related = other);
     }
 
+    /** Returns a copy with its links to other findings. For internal use. */
+    public Finding depending(Causality links) {
+        return with(copy -> copy.causality = links);
+    }
+
     /** Returns a copy with a summary of its code. For internal use. */
     public Finding in(CodeSummary summary) {
         return with(copy -> copy.code = Optional.of(summary));
@@ -345,7 +388,8 @@ public record Finding(
                 copy.fixKind,
                 copy.code,
                 copy.order,
-                copy.related);
+                copy.related,
+                copy.causality);
     }
 
     /** A mutable copy, so that each method names only the components that it changes. */
@@ -364,5 +408,6 @@ public record Finding(
         private Optional<CodeSummary> code = Finding.this.code;
         private Optional<Interleaving> order = Finding.this.order;
         private Optional<Interleaving.Step> related = Finding.this.related;
+        private Causality causality = Finding.this.causality;
     }
 }

@@ -8,7 +8,7 @@ public enum FixKind {
     COMPLETE_STATEMENT,
     /** A migration or script has no claim, so its write needs an allowance. */
     ALLOW_WRITE,
-    /** A method must hold a job's row before it changes the entity. That mends all its changes at once. */
+    /** No longer produced; see {@link Causality.Kind#CHANGES}. */
     HOLD_ROW,
     /** javac does not see all that the proof needs. */
     RUN_PLUGIN,
@@ -16,5 +16,29 @@ public enum FixKind {
     DEPENDS_ON_CALLER,
     /** A claim must take only a free job, and give it a new epoch or ticket. */
     CLAIM,
-    OTHER
+    OTHER,
+    /** As {@link #DEPENDS_ON_CALLER}, for a statement that does not look like a worker's. */
+    DECLARE_WRITER,
+    /** As {@link #DEPENDS_ON_CALLER}, for a statement that is not about one job, and so takes no epoch. */
+    SELECT_JOBS,
+    /** The table's declaration lacks a held status. */
+    DECLARE_STATUS,
+    /** A method that claims lacks its annotation. */
+    MARK_CLAIM,
+    /** The fix names where an epoch must be marked or returned. */
+    MARK_EPOCH,
+    /** The code is correct once the worker's statements are. */
+    MEND_WORKER,
+    /** A write needs a claim check. */
+    ADD_CHECK,
+    /** Its claim check lacks a step, such as the lock. */
+    MEND_CHECK,
+    /** It must depend on the result of its claim check. */
+    OBEY_CHECK,
+    /** The worker must leave its job after a rejected write. */
+    STOP_JOB;
+
+    public boolean dependsOnCaller() {
+        return this == DEPENDS_ON_CALLER || this == DECLARE_WRITER || this == SELECT_JOBS;
+    }
 }

@@ -2,6 +2,7 @@ package dev.fencing.rule;
 
 import dev.fencing.sql.StatementDigest;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The evidence for a finding about several statements of a claim table. This type is internal.
@@ -13,4 +14,15 @@ public record Interleaving(List<Step> steps, List<StatementDigest> partners) {
 
     /** What happens, and where. The line is 0 if it is unknown. */
     public record Step(String what, String path, int line) {}
+
+    /** Returns the steps in one line. */
+    public String describe() {
+        return steps.stream()
+                .map(step -> step.what()
+                        + (step.line() == 0
+                                ? ""
+                                : " (" + step.path().substring(step.path().lastIndexOf('/') + 1) + ":" + step.line()
+                                        + ")"))
+                .collect(Collectors.joining(" -> "));
+    }
 }

@@ -86,14 +86,20 @@ record FindingRow(
 
     private static List<CallChain.Call> related(ReportedFinding reported, UnaryOperator<String> paths) {
         Finding finding = reported.finding();
-        return Stream.concat(
+        return Stream.of(
                         finding.related().stream()
                                 .map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line())),
                         reported.repeats().stream()
                                 .map(each -> new CallChain.Call(
                                         RepeatedFindings.label(finding),
                                         paths.apply(finding.path()),
+                                        each.place().line())),
+                        reported.followers().stream()
+                                .map(each -> new CallChain.Call(
+                                        Printable.clean(FollowingFindings.label(each)),
+                                        paths.apply(each.finding().path()),
                                         each.place().line())))
+                .flatMap(each -> each)
                 .distinct()
                 .limit(MAX_RELATED)
                 .toList();

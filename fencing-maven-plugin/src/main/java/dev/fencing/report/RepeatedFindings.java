@@ -1,7 +1,7 @@
 package dev.fencing.report;
 
+import dev.fencing.rule.Causality;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
 import dev.fencing.rule.allowance.Offer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class RepeatedFindings {
     }
 
     private static boolean isChange(Finding finding) {
-        return finding.fixKind() == FixKind.HOLD_ROW;
+        return finding.causality().breaks().stream().anyMatch(each -> each.kind() == Causality.Kind.CHANGES);
     }
 
     private static ReportedFinding join(List<ReportedFinding> same) {
@@ -50,18 +50,26 @@ public final class RepeatedFindings {
             return first;
         }
         List<ReportedFinding> others = same.subList(1, same.size());
-        List<Integer> lines =
-                others.stream().map(each -> each.place().line()).distinct().toList();
+        List<Integer> lines = others.stream()
+                .map(each -> each.place().line())
+                .filter(line -> line != first.place().line())
+                .distinct()
+                .toList();
         List<Offer> offers = same.stream().anyMatch(each -> each.offers().isEmpty())
                 ? List.of()
                 : same.stream()
                         .flatMap(each -> each.offers().stream())
                         .distinct()
                         .toList();
-        String further =
-                (isChange(first.finding()) ? "The method also changes it on " : "The same epoch is also used on ")
-                        + (lines.size() == 1 ? "line " : "lines ") + Counted.list(lines, LISTED) + ".";
+        String further = (isChange(first.finding()) ? "The same applies to " : "The same epoch is also used on ")
+                + (lines.size() == 1 ? "line " : "lines ") + Counted.list(lines, LISTED) + ".";
         return new ReportedFinding(
-                first.finding().adding(further), first.severity(), first.lines(), first.fingerprint(), others, offers);
+                lines.isEmpty() ? first.finding() : first.finding().adding(further),
+                first.severity(),
+                first.lines(),
+                first.fingerprint(),
+                others,
+                offers,
+                List.of());
     }
 }

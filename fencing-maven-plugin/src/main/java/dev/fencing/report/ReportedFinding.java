@@ -7,12 +7,14 @@ import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Offer;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A finding with its configured severity, its file's lines and its fingerprint.
  *
  * @param repeats the other findings of its file that it stands for; {@link #equals} ignores them
  * @param offers the assumptions that would settle it
+ * @param followers the findings that only follow from it, and are shown as its related places
  */
 public record ReportedFinding(
         Finding finding,
@@ -20,7 +22,8 @@ public record ReportedFinding(
         Lines lines,
         Fingerprint fingerprint,
         List<ReportedFinding> repeats,
-        List<Offer> offers) {
+        List<Offer> offers,
+        List<ReportedFinding> followers) {
 
     static final Comparator<ReportedFinding> ORDER = Comparator.comparing(
                     (ReportedFinding f) -> f.finding().path())
@@ -35,11 +38,19 @@ public record ReportedFinding(
 
     /** Creates a finding that stands for no other. */
     public ReportedFinding(Finding finding, Severity severity, Lines lines, Fingerprint fingerprint) {
-        this(finding, severity, lines, fingerprint, List.of(), List.of());
+        this(finding, severity, lines, fingerprint, List.of(), List.of(), List.of());
     }
 
     public Rule rule() {
         return finding.rule();
+    }
+
+    public ReportedFinding explained(Finding reworded, List<Offer> settling) {
+        return new ReportedFinding(reworded, severity, lines, fingerprint, repeats, settling, followers);
+    }
+
+    public Stream<ReportedFinding> withFollowers() {
+        return Stream.concat(Stream.of(this), followers.stream());
     }
 
     public Place place() {

@@ -44,6 +44,7 @@ final class WriteVerdicts {
                 .forEach(site -> atWrites.put(new Position(site.path(), site.start()), new HashMap<>(2)));
         report.baselined().forEach(each -> add(each.finding(), WriteStatus.BASELINED));
         report.findings().stream()
+                .flatMap(ReportedFinding::withFollowers)
                 .flatMap(each -> Stream.concat(Stream.of(each), each.repeats().stream()))
                 .forEach(each -> add(
                         each.finding(),

@@ -1,11 +1,11 @@
 package dev.fencing.code.commit;
 
+import dev.fencing.rule.FixKind;
 import java.util.Optional;
 
 /** The steps that can be missing between the lock of a job's row and the commit of its change. */
 public final class RowGaps {
-    static final String LOCK =
-            "Load the job with a query that has @Lock(PESSIMISTIC_WRITE) or FOR UPDATE, in the transaction that tests and changes it.";
+    static final String LOCK = "Load the job with a query that has @Lock(PESSIMISTIC_WRITE) or FOR UPDATE.";
 
     static final String RAISE =
             "Only add to the value that the locking query has read. If a retry has to reset it, give the epoch a column of its own.";
@@ -13,21 +13,21 @@ public final class RowGaps {
     private static final String FLUSH =
             "Change the job and flush it before that call. With @Modifying, set flushAutomatically = true.";
 
-    public static final Gap UNKNOWN_ENTITY = new Gap(
+    public static final Gap UNKNOWN_ENTITY = gap(
             "the changed entity is not known to be the one that a query of this transaction has locked",
-            LOCK + " Change the result of that query, and do not pass it through a field or another collection.");
+            "Lock the job in this method, and change the object that the query returns, instead of one from a parameter, a field or another collection.");
 
-    public static final Gap UNKNOWN_STATUS = new Gap(
+    public static final Gap UNKNOWN_STATUS = gap(
             "the claim's test of the status is not understood, so it is unknown which jobs it takes",
             "Compare the status with constants, or test it in the query.");
-    public static final Gap NOT_CLAIMED = new Gap(
+    public static final Gap NOT_CLAIMED = gap(
             "the claim method may return a job that it has not claimed",
             "Return only the jobs whose epoch it has raised, or in which it has stored a new ticket.");
-    public static final Gap OTHER_EPOCH = new Gap(
+    public static final Gap OTHER_EPOCH = gap(
             "the claim method is not known to return the epoch or ticket that it has stored",
-            "Return the entity, or read the new value from it after the change and pass that to the constructor of the result.");
-    public static final Gap CHANGING_KEY = new Gap(
-            "a field that holds the key is assigned after the job was locked", "Keep the key in a local variable.");
+            "Read that value from the entity after the change, and pass it straight to the constructor of the returned object.");
+    public static final Gap CHANGING_KEY =
+            gap("a field that holds the key is assigned after the job was locked", "Keep the key in a local variable.");
 
     private RowGaps() {}
 
@@ -37,106 +37,112 @@ public final class RowGaps {
     }
 
     public static Gap unlocked(Optional<Position> load) {
-        return new Gap(
+        return gap(
                 load.map(at -> "the job was loaded at " + at.describe() + " without a lock")
                         .orElse("no query of its transaction is known to lock the job"),
                 LOCK);
     }
 
     public static Gap flawedLock(Position at, String why) {
-        return new Gap("the query at " + at.describe() + " " + why, LOCK);
+        return gap(
+                "the query at " + at.describe() + " " + why,
+                "Replace it with a query that selects only the job, without a join, and with @Lock(PESSIMISTIC_WRITE) or FOR UPDATE.");
     }
 
     public static Gap noTransaction(Position at) {
-        return new Gap(
+        return gap(
                 "the query at " + at.describe() + " is not known to run in a transaction, so its lock ends at once",
-                "Lock, test and change the job in one transaction: in a @Transactional method that another bean calls, or in a TransactionTemplate.");
+                "Run the query and this change in one @Transactional method that another bean calls.");
     }
 
-    public static Gap loadedBefore(Position at) {
-        return new Gap(
-                "the job may have been loaded at " + at.describe()
-                        + ", before the lock, and a query does not refresh a loaded entity",
-                "Lock the job before anything else loads it or an entity that refers to it, or flush and clear the EntityManager first. Unless spring.jpa.open-in-view is false, all transactions of a web request share their entities.");
+    /** {@code isInTransaction} is false for a load that only shares a web request with the lock, or is not certain. */
+    public static Gap loadedBefore(Position at, boolean isInTransaction) {
+        return gap(
+                "the job may have been loaded at " + at.describe() + ", and the lock does not refresh it",
+                isInTransaction
+                        ? "Move that load behind the lock."
+                        : "Test and change the job with one update query instead, because that does not depend on loaded entities.");
     }
 
     public static Gap extendedContext(Position at) {
-        return new Gap(
+        return gap(
                 "the query at " + at.describe()
                         + " uses an extended persistence context, which may return the job as an earlier transaction has left it",
                 "Remove type = EXTENDED from @PersistenceContext.");
     }
 
     public static Gap outdated(Position at) {
-        return new Gap(
+        return gap(
                 "the statement at " + at.describe()
                         + " changes the table behind the loaded job, whose flush writes the old values back",
                 ONE_WAY);
     }
 
     public static Gap cleared(Position at) {
-        return new Gap(
-                "the call at " + at.describe() + " may detach or reload the job, so that its change is lost", FLUSH);
+        return gap("the call at " + at.describe() + " may detach or reload the job, so that its change is lost", FLUSH);
     }
 
     public static Gap readOnly(Position at) {
-        return new Gap(
+        return gap(
                 "the query at " + at.describe() + " loads the job as read-only, so its change is never written",
                 "Remove that hint.");
     }
 
     public static Gap handedOver(Position at) {
-        return new Gap(
+        return gap(
                 "the code at " + at.describe() + " may change the locked job, or its list, in a way that is not known",
                 "Assign the fields of the entity, or call its setters.");
     }
 
     public static Gap embeddedOrKey(String attribute) {
-        return new Gap(
+        return gap(
                 attribute + " is the key, or an embedded object with a column of the claim",
                 "Change it with an update query.");
     }
 
     public static Gap notUpdatable(String attribute) {
-        return new Gap(
+        return gap(
                 "JPA does not write " + attribute + " as it is assigned",
                 "Map it to a plain, updatable column. A @Version cannot be the epoch.");
     }
 
     public static Gap notRaised(String attribute, Position at) {
-        return new Gap(
+        return gap(
                 attribute + " is set at " + at.describe() + " to a value that may not be greater than the stored one",
                 RAISE);
     }
 
     public static Gap unseen(String attribute) {
-        return new Gap(
+        return gap(
                 attribute + " may be changed by a lifecycle callback, or by code that is not followed",
                 "Change it only in the method that has locked the job.");
     }
 
     public static Gap oldTicket(Position at, String why) {
-        return new Gap(
+        return gap(
                 "the ticket that is stored at " + at.describe() + " " + why,
                 "Store the result of UUID.randomUUID(), or null.");
     }
 
     public static Gap otherEquality(Position at) {
-        return new Gap(
+        return gap(
                 "the comparison at " + at.describe() + " is not known to compare two values of one type",
                 "Use == if one side is a primitive, or else equals on two values of the same type.");
     }
 
     public static Gap nullTicket(Position at) {
-        return new Gap(
+        return gap(
                 "the comparison at " + at.describe() + " also passes if both sides are null",
-                "Also require the held status, or call equals on the claim's value.");
+                "Call equals on the claim's value.");
     }
 
     public static Gap unknownEpoch(Position at) {
-        return new Gap(
-                "the comparison at " + at.describe()
-                        + " is not known to be with the epoch of the claim whose key the query was given",
-                "Lock the job by its key. Pass the claim, or its key and a @FencingEpoch parameter, to the method that begins the transaction.");
+        return gap(
+                "the comparison at " + at.describe() + " is not known to be with the epoch of this job's claim",
+                "Take both the key of the locking query and the compared epoch from one object that the claim has returned.");
+    }
+
+    private static Gap gap(String problem, String fix) {
+        return new Gap(problem, fix, FixKind.MEND_CHECK);
     }
 }

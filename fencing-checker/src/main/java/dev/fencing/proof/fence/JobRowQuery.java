@@ -58,9 +58,7 @@ public record JobRowQuery(Select select, TableSource source, ClaimTable table) {
         } else if (locks.stream().anyMatch(lock -> lock.mode() == LockClause.Mode.KEY_SHARE)) {
             return Optional.of("uses FOR KEY SHARE, which does not block a takeover");
         } else if (isLocked && (counts() || !isPlainRoot())) {
-            return Optional.of(
-                    "does not lock the job's row as it compares it, because Hibernate does so only for the first entity"
-                            + " of a query without DISTINCT, COUNT or an outer join");
+            return Optional.of("does not lock the job in time, because of DISTINCT, COUNT or a join");
         }
         boolean locksRow = locks.size() == 1
                 && locks.get(0).complete()

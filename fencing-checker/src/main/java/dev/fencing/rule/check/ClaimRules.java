@@ -21,6 +21,7 @@ import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.fix.FixAdvisor;
 import dev.fencing.rule.message.ClaimMessages;
+import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.WriteKindNames;
@@ -35,7 +36,6 @@ import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
-import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.ArrayList;
@@ -327,13 +327,7 @@ final class ClaimRules {
         boolean singleTable =
                 write instanceof Write.UpdateOrDelete change && change.others().isEmpty();
         // No two claims have the same ticket.
-        return singleTable
-                && !table.hasTicket()
-                && table.declaredKey().stream()
-                        .anyMatch(column -> Condition.partsOf(write).stream()
-                                .flatMap(part -> part.list().stream())
-                                .noneMatch(
-                                        token -> token.isName() && token.value().equalsIgnoreCase(column)));
+        return singleTable && !table.hasTicket() && ClaimWrites.omitsKey(table, write);
     }
 
     private static boolean deletes(Write write) {

@@ -3,6 +3,7 @@ package dev.fencing.rule.check;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.Protocol;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.fix.FixAdvisor;
 import dev.fencing.rule.message.ClaimMessages;
@@ -114,7 +115,9 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
                                 .unreadFile(name().toString())
                                 .map(path -> ProtocolMessages.besideUnread(alone, path)))
                         .or(() -> Optional.of(
-                                        protocols.isOfOneModule() ? messages().outOfView(alone) : alone)
+                                        protocols.isOfOneModule()
+                                                ? messages().outOfView(alone)
+                                                : alone.fixedBy(FixKind.MEND_WORKER))
                                 .filter(any -> !protocol.hasWorker())));
     }
 

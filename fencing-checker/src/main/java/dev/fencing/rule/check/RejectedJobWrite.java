@@ -8,6 +8,7 @@ import dev.fencing.rule.FixKind;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.message.Advice;
+import dev.fencing.rule.message.AllowanceSyntax;
 import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.message.ClaimMessages;
 import dev.fencing.rule.message.ClaimWrites;
@@ -17,6 +18,8 @@ import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Words the finding and the fix for a write to a claim table that {@link ClaimRules} has rejected.
@@ -35,7 +38,31 @@ record RejectedJobWrite(
         String nextEpoch) {
 
     Diagnostic ofNonJobWriter() {
-        return orOwnColumn(ClaimMessages.ofNonJobWriter(protocol.table(), nextEpoch, declared.wording()));
+        Diagnostic ending = ClaimMessages.ofNonJobWriter(protocol.table(), nextEpoch, declared.wording());
+        if (!origin.canReplaceStatement() || moves.stream().allMatch(Move::needsNoClaim)) {
+            return ending;
+        }
+        return orOwnColumn(Diagnostic.of(
+                ending.rule(),
+                "This write of a @NonJobWriter may grant or restore a claim in "
+                        + declared.wording().table(protocol.table().name()) + ".",
+                withoutGrant()));
+    }
+
+    /** Raising the epoch as well would turn an operator's edit into a claim. */
+    private Advice withoutGrant() {
+        return ClaimWrites.bindsStatus(target, declared.write())
+                ? Advice.of(
+                        "Store only a constant status that no held job has, with one statement for each such status.")
+                : ClaimMessages.withoutGrant(protocol.table(), declared.wording());
+    }
+
+    private Advice allowance() {
+        return origin instanceof SqlOrigin.Code
+                ? ClaimMessages.allowance(protocol.table(), declared.wording())
+                : Advice.of("add this comment "
+                        + AllowanceSyntax.withPosition(
+                                origin.commentStyle(), protocol.table().name()));
     }
 
     Diagnostic ofClaim(String reason) {
@@ -48,31 +75,25 @@ record RejectedJobWrite(
     }
 
     /**
-     * A statement that binds any status might claim. Beside the real claim method, it is far more likely to end one.
+     * A statement that binds any status, or tests none, might claim. Beside the real claim method, that is unlikely.
      */
     private boolean endsClaim() {
         return hasOneText()
                 && origin instanceof SqlOrigin.Code code
                 && code.java().moduleHasClaims()
                 && !setting.inClaimMethod()
-                && ClaimWrites.bindsStatus(target, declared.write())
+                && (ClaimWrites.bindsStatus(target, declared.write())
+                        || ClaimWrites.ignoresState(target, declared.write()))
                 && !ClaimWrites.increments(target, declared.write());
     }
 
     private Diagnostic asEnd(Diagnostic asClaim) {
-        ClaimTable table = protocol.table();
-        Wording wording = declared.wording();
-        Advice ofWorker = Advice.of(
-                        "If it is no claim, pass only constants for the status, and add to its condition: AND "
-                                + wording.column(table.epochColumn()) + " = ")
-                .appendEpoch()
-                .append(" AND " + protocol.heldTest())
-                .withEpoch(origin.placeholder());
-        return CallerFixes.offered(
-                asClaim.withAdvice(ofWorker),
-                table,
-                Optional.of(ClaimMessages.ending(table, nextEpoch, wording)),
-                wording);
+        Advice ofWorker = Advice.of("If it is no claim, add to its condition: ").append(holderTest());
+        boolean mayBeRequest = ClaimProof.moves(declared.write(), target, declared.proofRules(), setting, true).stream()
+                .allMatch(Move::needsNoClaim);
+        return mayBeRequest
+                ? orOperator(asClaim.withAdvice(ofWorker), false)
+                : asClaim.withAdvice(ofWorker.as(FixKind.CLAIM));
     }
 
     /** {@code mayBeRequest} is set for an update that would be correct in a {@code @NonJobWriter}. */
@@ -81,26 +102,123 @@ record RejectedJobWrite(
         Write.ToTable write = declared.write();
         Wording wording = declared.wording();
         Diagnostic plain = ClaimMessages.acknowledgement(table, write, reason, nextEpoch, wording, hasOneText());
+        Optional<Diagnostic> special = origin.canReplaceStatement()
+                ? ofEnqueuing(plain).or(() -> ofOtherJobs(plain, mayBeRequest))
+                : Optional.empty();
+        if (special.isPresent()) {
+            return orOwnColumn(special.get());
+        }
         // A cancel that is added later may change only the status.
         Optional<String> statusTest = hasOneText() && ClaimWrites.endsInAnyStatus(target, write)
                 ? Optional.of(protocol.heldTest())
                 : protocol.missingTest(moves);
         Diagnostic fixed = corrected(plain, false, statusTest);
+        if (!origin.canReplaceStatement()) {
+            fixed = ClaimMessages.orUnclaimed(table, write, fixed, wording);
+        }
         if (!hasCallers()) {
             return mayBeRequest
                     ? ClaimMessages.orNonJobWriter(table, fixed)
                     : ClaimMessages.orCancellation(table, write, fixed, wording);
         }
-        Diagnostic both = CallerFixes.offered(
-                fixed,
-                table,
-                Optional.of(ClaimMessages.ending(table, nextEpoch, wording))
-                        .filter(any -> !mayBeRequest && write instanceof Write.Update),
-                wording);
+        Diagnostic both = orOperator(fixed, mayBeRequest);
         if (hasOneText()) {
-            return orOwnColumn(CallerFixes.orReaper(both, table, write, wording));
+            return orOwnColumn(
+                    ClaimWrites.cancels(write)
+                                    && !ClaimWrites.hasNoCondition(write)
+                                    && ClaimWrites.isByNonHolder(target, write)
+                            ? ofCancel(plain, mayBeRequest)
+                            : CallerFixes.orReaper(
+                                    ClaimWrites.isByNonHolder(target, write) ? both.fixedBy(FixKind.SELECT_JOBS) : both,
+                                    table,
+                                    write,
+                                    wording));
         }
         return mayBeRequest ? both : ClaimMessages.orCancellation(table, write, both, wording);
+    }
+
+    /** An upsert that enqueues has no epoch, and a condition on it would drop the request for a job that is held. */
+    private Optional<Diagnostic> ofEnqueuing(Diagnostic plain) {
+        if (!(declared.write() instanceof Write.Insert)
+                || !ClaimProof.enqueuesOrUpdates(declared.write(), target, declared.proofRules(), setting)) {
+            return Optional.empty();
+        }
+        boolean keepsClaim = moves.stream().allMatch(Move::keepsClaim);
+        Diagnostic allowed = plain.withAdvice(Advice.of(
+                        keepsClaim
+                                ? "It leaves every claim as it is, so "
+                                : "Record the request in a column that is no part of the claim, and update only that. Then ")
+                .append(allowance()));
+        return Optional.of(
+                origin instanceof SqlOrigin.Code && declared.isTopLevel()
+                        ? orOperator(allowed, keepsClaim).fixedBy(FixKind.DECLARE_WRITER)
+                        : allowed);
+    }
+
+    /** A statement for several jobs would match none of them with the epoch of one claim. */
+    private Optional<Diagnostic> ofOtherJobs(Diagnostic plain, boolean mayBeRequest) {
+        Write write = declared.write();
+        if (!hasCallers() || ClaimWrites.hasNoCondition(write)) {
+            return Optional.empty();
+        }
+        boolean omitsKey = ClaimWrites.omitsKey(target, write);
+        if (omitsKey && ClaimWrites.renewsByOwner(target, write)) {
+            return Optional.of(plain.withAdvice(Advice.of(
+                            "It renews all leases of one owner, and has no single epoch. If a late renewal does no harm, ")
+                    .append(allowance())));
+        } else if (ClaimWrites.sweeps(target, write)) {
+            return Optional.of(ofSweep(plain, mayBeRequest));
+        } else if (omitsKey && !target.hasTicket()) {
+            String columns = Stream.concat(target.declaredKey().stream(), Stream.of(target.epochColumn())).map(declared.wording()::column).collect(Collectors.joining(" and "));
+return Optional.of(mayBeRequest && moves.stream().allMatch(Move::keepsClaim)
+? orOperator(plain.withAdvice(Advice.of("If it is for the worker's own job, select that by " + columns + ". If it is for other jobs, ").append(allowance())), true).fixedBy(FixKind.SELECT_JOBS)
+: orOperator(plain.withAdvice(Advice.of("A worker may end only its own claim, so select its job by " + columns + ".")), mayBeRequest));
+        }
+        return Optional.empty();
+    }
+
+    /** A reaper with a limit of its own also means jobs whose lease is still renewed, so its condition must stay. */
+    private Diagnostic ofSweep(Diagnostic plain, boolean mayBeRequest) {
+        Write write = declared.write();
+        boolean lacksExpiry = target.hasLease()
+                && ClaimWrites.mayRelease(target, write)
+                && !ClaimWrites.hasLimit(write)
+                && !mayBeRequest;
+        if (lacksExpiry) {
+            Diagnostic expired = plain.withAdvice(Advice.of(CallerFixes.ONLY_EXPIRED + "AND ("
+                    + ClaimMessages.free(protocol.table(), write, declared.wording()) + ")"));
+            return CallerFixes.orReaper(orOperator(expired, false), protocol.table(), write, declared.wording())
+                    .fixedBy(FixKind.SELECT_JOBS);
+        }
+        return orOperator(
+                        plain.withAdvice(
+                                Advice.of(
+                                        "It is for other jobs than the worker's own. Run it from a scheduled method that claims nothing.")),
+                        mayBeRequest)
+                .fixedBy(FixKind.DECLARE_WRITER);
+    }
+
+    /** A worker may cancel its own job too. Neither it nor an operator means to leave a running job alone. */
+    private Diagnostic ofCancel(Diagnostic plain, boolean mayBeRequest) {
+        return orOperator(
+                        plain.withAdvice(Advice.of("Bind the claim's value, and add to its condition: ")
+                                .append(holderTest())),
+                        mayBeRequest)
+                .fixedBy(FixKind.DECLARE_WRITER);
+    }
+
+    private Advice holderTest() {
+        return Advice.of("AND " + declared.wording().column(protocol.table().epochColumn()) + " = "
+                + origin.placeholder() + (target.hasStatus() ? " AND " + protocol.heldTest() : ""));
+    }
+
+    private Diagnostic orOperator(Diagnostic ofWorker, boolean annotationIsEnough) {
+        return CallerFixes.offered(
+                ofWorker,
+                protocol.table(),
+                Optional.of(ClaimMessages.ending(protocol.table(), nextEpoch, declared.wording()))
+                        .filter(any -> !annotationIsEnough && !(declared.write() instanceof Write.Delete)),
+                declared.wording());
     }
 
     private boolean hasCallers() {

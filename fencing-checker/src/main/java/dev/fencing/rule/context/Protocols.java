@@ -152,6 +152,17 @@ public final class Protocols {
         return Objects.requireNonNull(places.get(move));
     }
 
+    /** Whether the code of a move is rejected by itself, at least on one of its paths. */
+    public boolean isRejected(Move move) {
+        Statement at = statementOf(move);
+        return move.role() == Move.Role.UNFENCED
+                || places.entrySet().stream()
+                        .anyMatch(each -> each.getKey().role() == Move.Role.UNFENCED
+                                && at.line() > 0
+                                && each.getValue().line() == at.line()
+                                && each.getValue().path().equals(at.path()));
+    }
+
     /** Returns a file that may have a statement on the table which was not read. */
     public Optional<String> unreadFile(String table) {
         return Optional.ofNullable(unread.getOrDefault(table, unread.get("")));

@@ -14,20 +14,30 @@ import java.util.Optional;
  *
  * @param ofWorker the usual fix
  * @param ofOperator the annotation, and the steps that go with it
+ * @param ofReaper the fix for a reaper, if the statement may be one
  */
-public record CallerFixes(String ofWorker, String ofOperator) {
+public record CallerFixes(String ofWorker, String ofOperator, Optional<String> ofReaper) {
+
+    public static final String ONLY_EXPIRED = "Take only expired jobs: ";
+
+    private static final String IN_REAPER = "-- Or, in a reaper, only add: ";
 
     private static final String WITHOUT_WORKER = "-- Or, if no worker runs it, annotate its method with ";
 
     /** Returns the fixes of a finding, if it offers both. */
     public static Optional<CallerFixes> of(Finding finding) {
         return finding.remedy()
-                .filter(fix -> finding.fixKind() == FixKind.DEPENDS_ON_CALLER && fix.contains(WITHOUT_WORKER))
+                .filter(fix -> finding.fixKind().dependsOnCaller() && fix.contains(WITHOUT_WORKER))
                 .map(fix -> {
                     int at = fix.lastIndexOf(WITHOUT_WORKER);
                     return new CallerFixes(
                             fix.substring(0, at).stripTrailing(),
-                            fix.substring(at + WITHOUT_WORKER.length()).split("\n", 2)[0]);
+                            fix.substring(at + WITHOUT_WORKER.length()).split("\n", 2)[0],
+                            fix.substring(at)
+                                    .lines()
+                                    .filter(line -> line.startsWith(IN_REAPER))
+                                    .map(line -> ONLY_EXPIRED + line.substring(IN_REAPER.length()))
+                                    .findFirst());
                 });
     }
 
@@ -39,23 +49,21 @@ public record CallerFixes(String ofWorker, String ofOperator) {
     public static Diagnostic offered(Diagnostic ofWorker, ClaimTable table, Optional<String> ending, Wording wording) {
         Advice other = Advice.of(WITHOUT_WORKER)
                 .appendCode(language -> language.nonJobWriter(wording.table(table.name()), false))
-                .append(ending.map(assignment -> ", and also set " + assignment
-                                + ", which stops a running worker. To leave running jobs alone, only add: AND ("
-                                + ClaimMessages.unheld(table, wording) + ")")
+                .append(ending.map(assignment -> ", and also set " + assignment + ", which stops a running worker.")
                         .orElse("."));
         return ofWorker.withAlternative(other).fixedBy(FixKind.DEPENDS_ON_CALLER);
     }
 
-    /** Adds the fix for a reaper, if the statement may be one and its usual fix is the worker's. */
+    /** Adds the fix for a reaper, if the statement may be one. */
     public static Diagnostic orReaper(Diagnostic usual, ClaimTable table, Write write, Wording wording) {
-        boolean mayReap = table.hasStatus()
-                && table.hasLease()
-                && ClaimWrites.mayRelease(table, write)
-                && !ClaimWrites.isByNonHolder(table, write);
-        return mayReap
-                ? usual.withAlternative(
-                        "-- Or, in a reaper, only add: AND (" + ClaimMessages.free(table, write, wording) + ")")
+        return table.hasLease() && ClaimWrites.mayRelease(table, write)
+                ? usual.withAlternative(IN_REAPER + "AND (" + ClaimMessages.free(table, write, wording) + ")")
                 : usual;
+    }
+
+    /** Returns the fix for code whose callers are unknown. */
+    public String ofAnyCaller() {
+        return ofWorker + "\n" + WITHOUT_WORKER + ofOperator;
     }
 
     /** Returns the fix for code that resets the epoch, as a retry does to a count of attempts. */
@@ -64,10 +72,8 @@ public record CallerFixes(String ofWorker, String ofOperator) {
         String own = table.epochColumn().equals(TableOptions.CLAIM_EPOCH_COLUMN)
                 ? "claim_epoch"
                 : TableOptions.CLAIM_EPOCH_COLUMN;
-        return "An epoch must never go down. If " + epoch
-                + " has to be reset, as a count of attempts does, give the epoch a column of its own: ALTER TABLE "
-                + wording.table(table.name()) + " ADD COLUMN " + own
-                + " BIGINT NOT NULL DEFAULT 0. Declare that as the epochColumn, add 1 to it in each claim, and let the"
-                + " workers get and compare it instead. Otherwise, do not reset " + epoch + ".";
+        return "Do not reset " + epoch
+                + ". If it also counts attempts, give the epoch a column of its own, and declare, raise and compare that: ALTER TABLE "
+                + wording.table(table.name()) + " ADD COLUMN " + own + " BIGINT NOT NULL DEFAULT 0";
     }
 }

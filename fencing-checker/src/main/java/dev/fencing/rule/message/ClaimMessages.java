@@ -16,12 +16,23 @@ import java.util.stream.Stream;
 /** The messages and fixes for writes to claim tables. */
 public final class ClaimMessages {
 
-    /** On a worker's method, an allowance would also cover the writes of all its callees. */
-    public static final String ON_ONE_STATEMENT = "put @UnfencedWriteAllowed on a method that has only this write.";
-
-    public static final String OF_HEARTBEAT = " If a late heartbeat does no harm, " + ON_ONE_STATEMENT;
-
     private ClaimMessages() {}
+
+    /** On a worker's method, an allowance would also cover the writes of all its callees. */
+    public static Advice allowance(ClaimTable table, Wording wording) {
+        String name = "\"" + wording.table(table.name()) + "\"";
+        return Advice.of("give it a method of its own with ")
+                .appendCode(language -> "@UnfencedWriteAllowed(tables = "
+                        + (language == Language.KOTLIN ? "[" + name + "]" : name) + ", reason = \"…\")")
+                .append(".");
+    }
+
+    /** Returns the fix for code without a claim whose write looks like one. */
+    public static Advice withoutGrant(ClaimTable table, Wording wording) {
+        return Advice.of(
+                        "Leave the key, epoch, lease, holder and held status to the worker. If this write must set them, ")
+                .append(allowance(table, wording));
+    }
 
     public static Diagnostic claim(ClaimTable table, Write write, String reason, String nextEpoch, Wording wording) {
         String epoch = wording.column(table.epochColumn());
@@ -33,18 +44,15 @@ public final class ClaimMessages {
                 : onDuplicateKey
                         ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
                                 + " = IF(" + claimable(table, wording) + ", " + nextEpoch + ", " + epoch + ")"
-                        : (ClaimWrites.increments(table, write)
-                                        ? "Claim only a free row:"
-                                        : "Increment the epoch and claim only a free row: SET " + epoch + " = "
-                                                + nextEpoch + " …")
-                                + " WHERE … AND (" + claimable(table, wording) + ")"
+                        : (ClaimWrites.increments(table, write) ? "" : "Also set " + epoch + " = " + nextEpoch + ". ")
                                 + (ClaimWrites.hasUnlockedQuery(write)
-                                        ? ". If the subquery already tests that, lock its row instead, as with FOR UPDATE"
-                                        : "");
+                                        ? "Add FOR UPDATE to the subquery, which must select only a free row:"
+                                        : "Claim only a free row:")
+                                + " WHERE … AND (" + claimable(table, wording) + ")";
         return Diagnostic.of(
                 Rule.UnfencedClaim,
                 "This claim of " + wording.table(table.name()) + " is not fenced because " + reason + "."
-                        + epochSubstitute(table, Condition.partsOf(write), nextEpoch, wording),
+                        + epochSubstitute(table, Condition.partsOf(write)),
                 ClaimWrites.mayEndClaim(table, write)
                         ? Advice.of(fix + ". If the holder runs it, add AND " + epoch + " = ")
                                 .appendEpoch()
@@ -72,7 +80,9 @@ public final class ClaimMessages {
     private static String expired(ClaimTable table, Wording wording) {
         return wording.column(table.leaseColumn())
                 + wording.escaped(" < CURRENT_TIMESTAMP")
-                + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY ? "" : " - INTERVAL '<timeout>' SECOND");
+                + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY
+                        ? ""
+                        : wording.mappedTable().isPresent() ? " - <timeout> SECOND" : " - INTERVAL '<timeout>' SECOND");
     }
 
     /** Returns the statuses of a claimed job as a SQL list, such as {@code ('running', 'paused')}. */
@@ -94,7 +104,7 @@ public final class ClaimMessages {
      * Returns the SQL condition under which code without a claim may make a write. A release needs a job that is held
      * and expired, because a finished one may have an expired lease too.
      */
-    static String free(ClaimTable table, Write write, Wording wording) {
+    public static String free(ClaimTable table, Write write, Wording wording) {
         return table.hasStatus() && table.hasLease() && ClaimWrites.mayRelease(table, write)
                 ? statusIn(table, table.claimedStatuses(), wording) + " AND " + expired(table, wording)
                 : unheld(table, wording);
@@ -114,17 +124,14 @@ public final class ClaimMessages {
      * Returns a sentence explaining why an owner name or attempt counter cannot replace an epoch. It is empty if the
      * clauses mention none of these.
      */
-    private static String epochSubstitute(ClaimTable table, List<Tokens> clauses, String nextEpoch, Wording wording) {
-        String change = ": set " + wording.column(table.epochColumn()) + " = " + nextEpoch
-                + " in each claim and compare it afterwards.";
+    private static String epochSubstitute(ClaimTable table, List<Tokens> clauses) {
         if (table.hasTicket()) {
             return "";
         } else if (ClaimWrites.mentionsOwner(clauses)) {
-            return " An owner's name is the same for each of its claims" + change
-                    + " If each claim stores a new random UUID, declare that column as the ticketColumn.";
+            return " An owner's name is the same for each of its claims.";
         }
         return ClaimWrites.mentionsAttempts(clauses)
-                ? " An attempt counter that can decrease cannot order claims" + change
+                ? " An attempt counter that can decrease cannot order claims."
                 : "";
     }
 
@@ -138,13 +145,15 @@ public final class ClaimMessages {
                 .toList();
         String quoted = held.stream().collect(Collectors.joining("\", \"", "\"", "\""));
         return Diagnostic.of(
-                Rule.UnfencedClaim,
-                "This claim of " + wording.table(table.name()) + " sets " + wording.column(table.statusColumn())
-                        + " to " + status
-                        + ", which is not among the claimed statuses " + claimedStatuses(table)
-                        + ". Its jobs would count as free, so that any statement could change them.",
-                "Declare claimedStatuses = " + (held.size() == 1 ? quoted : "{" + quoted + "}") + " in @ClaimTable, or "
-                        + String.join("|", held) + " as the fourth setting of the option claimTables.");
+                        Rule.UnfencedClaim,
+                        "This claim of " + wording.table(table.name()) + " sets " + wording.column(table.statusColumn())
+                                + " to " + status
+                                + ", which is not among the claimed statuses " + claimedStatuses(table)
+                                + ".",
+                        "Declare claimedStatuses = " + (held.size() == 1 ? quoted : "{" + quoted + "}")
+                                + " in @ClaimTable, or " + String.join("|", held)
+                                + " as the fourth setting of the option claimTables.")
+                .fixedBy(FixKind.DECLARE_STATUS);
     }
 
     /** Reports a DELETE of a job whose next claim would insert the row again, and so reuse an old epoch. */
@@ -160,7 +169,7 @@ public final class ClaimMessages {
                                         + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY
                                                 ? " = CURRENT_TIMESTAMP"
                                                 : " = NULL"))
-                        + " WHERE …, or draw every epoch from a sequence.");
+                        + " WHERE …");
     }
 
     /** Reports a write that binds {@code what}, a Java value that is not an epoch, to the epoch column. */
@@ -174,11 +183,13 @@ public final class ClaimMessages {
 
     public static Diagnostic claimOutside(ClaimTable table, Optional<InterfaceMethod> method, Wording wording) {
         return Diagnostic.of(
-                Rule.UnfencedClaim,
-                "This statement claims work from " + wording.table(table.name()) + " outside a @ClaimStatement method.",
-                method.map(m -> "Annotate " + m.name() + " with @ClaimStatement")
-                                .orElse("Move it into a method annotated @ClaimStatement")
-                        + ", or call the existing one.");
+                        Rule.UnfencedClaim,
+                        "This statement claims work from " + wording.table(table.name())
+                                + " outside a @ClaimStatement method.",
+                        method.map(m -> "Annotate " + m.name() + " with @ClaimStatement")
+                                        .orElse("Move it into a method annotated @ClaimStatement")
+                                + ".")
+                .fixedBy(FixKind.MARK_CLAIM);
     }
 
     /**
@@ -206,14 +217,10 @@ public final class ClaimMessages {
                                     : ". To stop a running job, also set " + ending(table, nextEpoch, wording)
                                             + " in a method with @NonJobWriter."));
         }
-        String epochSubstitute = epochSubstitute(table, Condition.partsOf(write), nextEpoch, wording);
+        String epochSubstitute = epochSubstitute(table, Condition.partsOf(write));
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
-                problem
-                        + (epochSubstitute.isEmpty() && !hasCallers
-                                ? " A caller without a claim can add " + onlyFree + "."
-                                : epochSubstitute)
-                        + (ClaimWrites.renewsByOwner(table, write) ? OF_HEARTBEAT : ""),
+                problem + epochSubstitute,
                 Advice.of(
                                 ClaimWrites.hasNoCondition(write)
                                         ? "Select the job by key and epoch: WHERE <its key> AND " + comparison
@@ -226,9 +233,20 @@ public final class ClaimMessages {
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
                 "This write of a @NonJobWriter may change a claim in " + wording.table(table.name())
-                        + " without fencing its holder out, or grant a new one.",
-                "Leave the key, status, lease and holder as they are. Or, to end the claim, also set "
-                        + ending(table, nextEpoch, wording) + ", and grant no new one.");
+                        + " without its holder noticing.",
+                "Also set " + ending(table, nextEpoch, wording) + ", which stops a running worker.");
+    }
+
+    /**
+     * Adds the fix for code without a claim to a statement whose callers are unknown, unless it looks like a worker's.
+     */
+    public static Diagnostic orUnclaimed(ClaimTable table, Write write, Diagnostic usual, Wording wording) {
+        return ClaimWrites.discardsRows(write)
+                        || ClaimWrites.isByNonHolder(table, write)
+                        || !epochSubstitute(table, Condition.partsOf(write)).isEmpty()
+                ? usual
+                : usual.withAlternative(
+                        "-- If its caller has no claim, add instead: AND (" + free(table, write, wording) + ")");
     }
 
     /** Returns the assignment by which code without a claim ends one. */
@@ -252,9 +270,9 @@ public final class ClaimMessages {
     public static Diagnostic boundToOther(ClaimTable table, Diagnostic general) {
         return general.advice().kind() != FixKind.TAKE_EPOCH
                 ? general
-                : general.withAdvice(Advice.of("Bind the " + (table.hasTicket() ? "ticket" : "epoch")
-                                + " that the claim has stored. Return it from the @ClaimStatement method, and pass it on"
-                                + " in the job's entity, or in parameters and record components with @FencingEpoch.")
+                : general.withAdvice(Advice.of(
+                                "Bind the " + (table.hasTicket() ? "ticket" : "epoch")
+                                        + " that the @ClaimStatement method has returned, and pass it here in a parameter with @FencingEpoch.")
                         .as(FixKind.TAKE_EPOCH));
     }
 

@@ -3,6 +3,7 @@ package dev.fencing.rule.message;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
@@ -49,20 +50,63 @@ public final class ClaimWrites {
     }
 
     /** Whether an update sets only the lease, of the jobs that have a worker's name. */
-    static boolean renewsByOwner(ClaimTable table, Write write) {
+    public static boolean renewsByOwner(ClaimTable table, Write write) {
         return write instanceof Write.Update update
                 && mentionsOwner(Condition.partsOf(write))
                 && update.assignments().stream().allMatch(each -> each.column().equals(table.leaseColumn()));
     }
 
+    /** Whether its condition leaves out a column of the declared key. */
+    public static boolean omitsKey(ClaimTable table, Write write) {
+        return table.declaredKey().stream().anyMatch(column -> !mentions(write, column));
+    }
+
+    /** Whether it selects jobs by their state alone, as a reaper does. No parameter says which job it means. */
+    public static boolean sweeps(ClaimTable table, Write write) {
+        return (hasLimit(write) || mentions(write, table.statusColumn()))
+                && !mentions(write, table.epochColumn())
+                && !mentionsOwner(Condition.partsOf(write))
+                && table.keyColumns().stream().noneMatch(column -> mentions(write, column))
+                && Condition.partsOf(write).stream()
+                        .flatMap(part -> BooleanExpression.conjuncts(part).stream())
+                        .allMatch(test -> !test.has(TokenKind.PARAMETER)
+                                || isRange(test)
+                                || mentions(test, table.statusColumn()));
+    }
+
+    /** Whether its condition has a limit, as on the time since a job has started. */
+    public static boolean hasLimit(Write write) {
+        return Condition.partsOf(write).stream().anyMatch(ClaimWrites::isRange);
+    }
+
+    /** Whether it takes its job in any state, which no claim does. */
+    public static boolean ignoresState(ClaimTable table, Write write) {
+        return write instanceof Write.Update
+                && Stream.of(table.statusColumn(), table.leaseColumn(), table.epochColumn())
+                        .noneMatch(column -> mentions(write, column));
+    }
+
+    private static boolean isRange(Tokens test) {
+        return test.hasAny("<", "<=", ">", ">=");
+    }
+
+    private static boolean mentions(Write write, String column) {
+        return Condition.partsOf(write).stream().anyMatch(part -> mentions(part, column));
+    }
+
+    private static boolean mentions(Tokens part, String column) {
+        return part.list().stream()
+                .anyMatch(token -> token.isName() && token.value().equalsIgnoreCase(column));
+    }
+
     /** Whether the statement may be meant to take a job from a worker that has stopped. */
-    static boolean mayRelease(ClaimTable table, Write write) {
+    public static boolean mayRelease(ClaimTable table, Write write) {
         return Condition.partsOf(write).stream().anyMatch(part -> testsExpiry(table, part))
                 || (!cancels(write)
                         && assignedValues(write, table.statusColumn()).findAny().isPresent());
     }
 
-    private static boolean cancels(Write write) {
+    public static boolean cancels(Write write) {
         return write instanceof Write.Update update
                 && update.assignments().stream()
                         .anyMatch(each -> CANCELS.matcher(
@@ -114,9 +158,7 @@ public final class ClaimWrites {
         return table.hasStatus()
                 && (write instanceof Write.Delete
                         || assignedValues(write, table.statusColumn()).findAny().isPresent())
-                && Condition.partsOf(write).stream()
-                        .flatMap(part -> part.list().stream())
-                        .noneMatch(token -> token.isName() && token.value().equalsIgnoreCase(table.statusColumn()));
+                && !mentions(write, table.statusColumn());
     }
 
     public static boolean bindsStatus(ClaimTable table, Write write) {

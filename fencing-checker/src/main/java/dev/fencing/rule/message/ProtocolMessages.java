@@ -11,7 +11,6 @@ import dev.fencing.table.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The messages for statements of a claim table that do not fit together. */
 public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wording) {
@@ -25,8 +24,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                     "This claim compares an epoch that it has read, so it also takes a job of " + name
                             + " that was cancelled since.",
                     Advice.of("Repeat the test of " + wording.column(table.statusColumn())
-                            + " by which the job was selected in the claim's condition, or let the cancel raise "
-                            + wording.column(table.epochColumn()) + "."),
+                            + " by which the job was selected in the claim's condition."),
                     fault);
         }
         boolean revives = move.role() == Move.Role.CLAIM || move.role() == Move.Role.OTHER;
@@ -52,11 +50,9 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                 Rule.UnfencedAcknowledgement,
                 "This write to " + wording.table(table.name()) + " does not compare "
                         + wording.column(table.epochColumn()) + ", although a worker still holds a job that is "
-                        + step.status() + ": the holder stores that status in "
-                        + fileName(protocols.statementOf(step).path())
-                        + ", and loses such a job when its lease expires.",
-                "Add " + step.status()
-                        + " to the claimed statuses, and compare the claim's epoch here. If no worker runs this statement, mark its method as a @NonJobWriter.");
+                        + step.status() + ", as "
+                        + fileName(protocols.statementOf(step).path()) + " shows.",
+                "Add " + step.status() + " to the claimed statuses, and compare the claim's epoch here.");
     }
 
     /** Reports a move that excludes the status of {@code storing} in another letter case. */
@@ -71,7 +67,20 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
 
     /** Adds the order in which a holder does not notice that its claim has ended. */
     public Diagnostic unnoticed(Diagnostic alone, Protocol.Fault fault) {
-        return withOrder(alone.rule(), alone.message(), alone.advice(), fault);
+        // The fix for a statement without the epoch also adds the test of the status.
+        boolean follows = fault.partners().stream()
+                .filter(each -> each.role() != Move.Role.CHECK)
+                .map(protocols::isRejected)
+                .reduce(Boolean::logicalAnd)
+                .orElse(false);
+        Protocols.Statement last = protocols.statementOf(
+                fault.order().get(fault.order().size() - 1).orElseThrow());
+        return withOrder(
+                alone.rule(),
+                alone.message() + " The worker still finds the job in " + fileName(last.path())
+                        + (last.line() == 0 ? "" : ":" + last.line()) + ".",
+                follows ? alone.advice().as(FixKind.MEND_WORKER) : alone.advice(),
+                fault);
     }
 
     /** Explains why a statement cannot rely on the conditions of the holder's statements. */
@@ -79,7 +88,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
         return Diagnostic.of(
                 alone.rule(),
                 alone.message() + " The holder may have a statement in " + fileName(path) + " that was not read.",
-                alone.advice());
+                alone.advice().as(FixKind.MEND_WORKER));
     }
 
     /** Leaves a statement to the plugin, because javac does not see the worker. */
@@ -103,11 +112,8 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                     : move.map(ProtocolMessages::describe).orElse("the lease expires");
             steps.add(new Interleaving.Step(what, at.path(), at.line()));
         }
-        String order = steps.stream()
-                .map(step ->
-                        step.what() + (step.line() == 0 ? "" : " (" + fileName(step.path()) + ":" + step.line() + ")"))
-                .collect(Collectors.joining(" -> "));
-        return Diagnostic.of(rule, problem + " In this order: " + order + ".", advice)
+
+        return Diagnostic.of(rule, problem, advice)
                 .shownBy(new Interleaving(
                         steps,
                         fault.partners().stream()

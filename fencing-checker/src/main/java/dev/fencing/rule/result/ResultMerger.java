@@ -2,10 +2,10 @@ package dev.fencing.rule.result;
 
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.message.ClaimMessages;
 import dev.fencing.rule.message.Messages;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -101,12 +101,9 @@ public final class ResultMerger {
         return new CheckResult(findings, all(results).sites());
     }
 
-    /**
-     * Stored fingerprints depend on which variants are merged first, so a remark that 0.10.0 lacks must not part them.
-     */
+    /** Stored fingerprints depend on which variants are merged first, and variants with different orders never were. */
     private static Object groupOf(Finding finding) {
-        String message = finding.message().replace(ClaimMessages.OF_HEARTBEAT, "");
-        return List.of(finding.saying(message, finding.remedy().orElse("")), finding.edits());
+        return List.of(finding, finding.order().map(Interleaving::describe));
     }
 
     private static boolean isInAll(Finding finding, List<CheckResult> results) {

@@ -40,12 +40,6 @@ public final class Explanations {
             return reported;
         }
         Explained result = trial.get().apply(reported.finding());
-        return new ReportedFinding(
-                result.finding(),
-                reported.severity(),
-                reported.lines(),
-                reported.fingerprint(),
-                reported.repeats(),
-                result.offers());
+        return reported.explained(result.finding(), result.offers());
     }
 }

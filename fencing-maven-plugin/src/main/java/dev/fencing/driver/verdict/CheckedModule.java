@@ -6,6 +6,7 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.read.InputState;
 import dev.fencing.driver.read.KotlinFiles;
+import dev.fencing.report.FollowingFindings;
 import dev.fencing.report.RepeatedFindings;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
@@ -79,12 +80,13 @@ public record CheckedModule(
                         || each.finding().code().isPresent()
                         || each.finding().indirection().isPresent())
                 .forEach(each -> changed.put(each.fingerprint().finding(), each));
+        List<ReportedFinding> open = RepeatedFindings.joined(report.shown().stream()
+                .filter(each -> !suppressed.contains(each.finding()))
+                .map(each -> changed.getOrDefault(each.finding(), each))
+                .map(explained)
+                .toList());
         return new Report(
-                RepeatedFindings.joined(report.shown().stream()
-                        .filter(each -> !suppressed.contains(each.finding()))
-                        .map(each -> changed.getOrDefault(each.finding(), each))
-                        .map(explained)
-                        .toList()),
+                FollowingFindings.joined(open, together.findings()),
                 report.shown().stream()
                         .filter(each -> suppressed.contains(each.finding()))
                         .toList(),

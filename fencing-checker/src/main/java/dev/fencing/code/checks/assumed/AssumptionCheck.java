@@ -14,6 +14,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Causality;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -54,7 +55,11 @@ public final class AssumptionCheck {
         Stream<Finding> own = assumptions.declared().stream()
                 .filter(each -> each.path().equals(file.path()))
                 .flatMap(each -> problemOf(each).stream())
-                .map(each -> each.in(file));
+                .map(each -> each.in(file))
+                // A proof that fails early never reaches the premise.
+                .map(each -> each.rule() == Rule.UnusedAllowance
+                        ? each.depending(Causality.NONE.needing(Stream.of(Causality.Kind.PROOFS.of(file.path()))))
+                        : each);
         return new CheckResult(
                 Stream.concat(result.findings().stream(), own)
                         .sorted(Comparator.comparingInt(Finding::start))

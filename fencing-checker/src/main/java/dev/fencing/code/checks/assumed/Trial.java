@@ -2,7 +2,6 @@ package dev.fencing.code.checks.assumed;
 
 import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.commit.Gap;
@@ -97,8 +96,7 @@ public final class Trial {
                         membersOf(other).stream().map(Gap::name).findFirst().orElse(other.path());
                 return new Explained(
                         finding.saying(
-                                finding.message() + " Even if that is correct, a step is missing in " + place + ": "
-                                        + other.message(),
+                                "A step is missing in " + place + ": " + other.message(),
                                 other.remedy().orElse("")),
                         List.of());
             }
@@ -115,14 +113,10 @@ public final class Trial {
                         .thenComparingInt(Offer::line)
                         .thenComparing(Offer::fact))
                 .toList();
-        // The usual fix would ask for the comparison that such a statement may already have.
-        boolean isOfSql = doubts.stream().anyMatch(each -> each.premise() == Premise.SQL_CHECKS_CLAIM);
         return new Explained(
-                isOfSql
-                        ? finding.saying(
-                                finding.message(),
-                                "Compare the key and the epoch with bound parameters, in a plain UPDATE or SELECT … FOR UPDATE.")
-                        : finding,
+                Rewrites.of(finding, doubts)
+                        .map(fix -> finding.saying(finding.message(), fix))
+                        .orElse(finding),
                 offers);
     }
 

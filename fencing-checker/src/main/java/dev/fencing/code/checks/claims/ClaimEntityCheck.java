@@ -7,6 +7,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.goals.HeldRows;
 import dev.fencing.code.entity.Change;
@@ -27,7 +28,6 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
@@ -35,6 +35,8 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -66,8 +68,6 @@ import java.util.stream.Stream;
  */
 public final class ClaimEntityCheck {
 
-    private static final String DIRTY_CHECK = "DIRTY CHECK";
-
     private record Claimed(Entity entity, ClaimTable table) {}
 
     private final Declarations declarations;
@@ -75,6 +75,7 @@ public final class ClaimEntityCheck {
     private final CallGraph graph;
     private final Protocols protocols;
     private final JobChanges changes;
+    private final WorkerFacts facts;
     private final List<Claimed> claimed;
     private final GeneratedWrites generated;
     private final List<WriteBackCheck> writeBacks;
@@ -86,7 +87,9 @@ public final class ClaimEntityCheck {
             Declarations declarations,
             Set<String> statements,
             Protocols protocols,
-            HeldRows rows) {
+            HeldRows rows,
+            WorkerFacts facts) {
+        this.facts = facts;
         this.protocols = protocols;
         this.declarations = declarations;
         // The analysis follows the entities of whichever tables it is given.
@@ -208,7 +211,11 @@ public final class ClaimEntityCheck {
         List<Span> unproved = new ArrayList<>();
         for (Claimed each : claimed) {
             for (Span site : changes.dirtyIn(member, each.entity()).keySet()) {
-                if (!isProved(member, site, changes.at(member, site), each.table(), DIRTY_CHECK, rules, findings)) {
+                if (!isProved(
+                        fixes(member, site, JobEntityFixes.DIRTY_CHECK, each.table()),
+                        changes.at(member, site),
+                        rules,
+                        findings)) {
                     unproved.add(site);
                 }
             }
@@ -217,25 +224,28 @@ public final class ClaimEntityCheck {
     }
 
     private boolean isProved(
-            Member member,
-            Span at,
+            JobEntityFixes fixes,
             Optional<HeldRows.Outcome<RowStatement>> outcome,
-            ClaimTable table,
-            String kind,
             RowStatementCheck rules,
             FileFindings findings) {
+        Member member = fixes.at().member();
         if (outcome.isEmpty() || outcome.get().gap().isPresent()) {
             // The finding may be allowed, and no other statement can rely on SQL that is not known.
             if (outcome.flatMap(HeldRows.Outcome::gap).filter(Gap::lowersEpoch).isEmpty()
                     || !JobCode.isNonJobWriter(member)) {
                 protocols.addUnread(
-                        Optional.of(table.name().toString()), member.in().file().path());
+                        Optional.of(fixes.table().name().toString()),
+                        member.in().file().path());
             }
-            report(member, at, table, kind, outcome.flatMap(HeldRows.Outcome::gap), findings);
+            report(
+                    outcome.flatMap(HeldRows.Outcome::gap).map(fixes::of).orElseGet(fixes::ofUnchecked),
+                    fixes,
+                    findings);
             return false;
         }
-        Optional<Gap> error = rules.checkChange(member, at, outcome.get().found(), fixes(member, table), findings);
-        error.ifPresent(any -> report(member, at, table, kind, error, findings));
+        Optional<Finding> error =
+                rules.checkChange(member, fixes.at().span(), outcome.get().found(), fixes, findings);
+        error.ifPresent(each -> report(each, fixes, findings));
         return error.isEmpty();
     }
 
@@ -274,28 +284,33 @@ public final class ClaimEntityCheck {
     private void check(Mention at, SqlUse use, boolean isReported, RowStatementCheck rules, FileFindings findings) {
         String method = use.generated().orElseThrow();
 
-        if (!isReported || ManagedEntities.deletes(method)) {
-            generated
-                    .changedBy(at, use)
-                    .filter(table -> !isPurge(at, use, claimTable(table), rules, findings))
-                    .forEach(table -> isProved(
-                            at.member(),
-                            use.at(),
-                            mayBeOfLockedEntity(at, claimTable(table))
-                                    ? changes.at(at.member(), at.at().span())
-                                    : Optional.empty(),
-                            claimTable(table),
-                            method,
-                            rules,
-                            findings));
+        if (isReported && !ManagedEntities.deletes(method)) {
+            return;
+        }
+        for (ClaimTable table :
+                generated.changedBy(at, use).map(this::claimTable).toList()) {
+            JobEntityFixes fixes = fixes(at.member(), use.at(), method, table);
+            CheckResult purge = mayBePurge(use, table) ? rules.checkPurge(at.member(), use.at()) : CheckResult.empty();
+            if (purge.findings().isEmpty() && !purge.sites().isEmpty()) {
+                purge.sites().forEach(findings::add);
+            } else if (purge.findings().stream().anyMatch(each -> each.fixKind() == FixKind.MEND_WORKER)) {
+                report(fixes.besideWrongWorker(), fixes, findings);
+            } else {
+                isProved(
+                        fixes,
+                        mayBeOfLockedEntity(at, table)
+                                ? changes.at(at.member(), at.at().span())
+                                : Optional.empty(),
+                        rules,
+                        findings);
+            }
         }
     }
 
     /** The condition of a derived delete says nothing about the jobs to which it cascades. */
-    private boolean isPurge(Mention at, SqlUse use, ClaimTable table, RowStatementCheck rules, FileFindings findings) {
+    private boolean mayBePurge(SqlUse use, ClaimTable table) {
         return ImplicitWrites.table(use).flatMap(declarations::claim).equals(Optional.of(table))
-                && claimed.stream().noneMatch(each -> each.table().equals(table) && cascadesToJobs(each.entity()))
-                && rules.provesPurge(at.member(), use.at(), findings);
+                && claimed.stream().noneMatch(each -> each.table().equals(table) && cascadesToJobs(each.entity()));
     }
 
     private void check(UnexplainedCalls.Found found, FileFindings findings) {
@@ -318,52 +333,30 @@ public final class ClaimEntityCheck {
         return declarations.claim(table.name()).orElseThrow();
     }
 
-    private JobEntityFixes fixes(Member member, ClaimTable table) {
+    private JobEntityFixes fixes(Member member, Span at, String write, ClaimTable table) {
         Optional<Entity> mapped = claimed.stream()
                 .filter(each -> each.table().equals(table))
                 .map(Claimed::entity)
                 .findFirst();
-        boolean changesEpoch = mapped.stream()
-                .anyMatch(entity -> changes.dirtyIn(member, entity).values().stream()
-                        .flatMap(List::stream)
-                        .flatMap(each -> each.attribute().stream())
-                        .anyMatch(each -> each.name()
-                                .equals(Entities.of(graph.module()).attribute(entity, table.epochColumn()))));
-        return new JobEntityFixes(graph, declarations, member, table, mapped, changesEpoch);
+        return new JobEntityFixes(facts, declarations, changes, new Position(member, at), write, table, mapped);
     }
 
-    private void report(
-            Member member, Span at, ClaimTable table, String kind, Optional<Gap> gap, FileFindings findings) {
-        JobEntityFixes fixes = fixes(member, table);
-        boolean claims = fixes.claims();
-        Rule rule = claims ? Rule.UnfencedClaim : Rule.UnfencedAcknowledgement;
-        String subject =
-                kind.equals(DIRTY_CHECK) ? "This changes a managed " + fixes.entity() + ", so dirty checking" : kind;
-        String message = subject + " writes the claim table " + table.name()
-                + gap.map(each -> ", but " + each.problem() + ".")
-                        .orElse(
-                                claims
-                                        ? " without requiring the row to be free."
-                                        : " without comparing " + fixes.epoch() + " with the claim's " + fixes.value()
-                                                + ".");
-        if (claims) {
+    private static void report(Finding finding, JobEntityFixes fixes, FileFindings findings) {
+        Member member = fixes.at().member();
+        if (fixes.claims()) {
             // This is the reason why the method seems to claim nothing.
-            member.method().annotations().forEach(each -> findings.withdraw(rule, each.span()));
+            member.method().annotations().forEach(each -> findings.withdraw(finding.rule(), each.span()));
         }
         WriteSite site = new WriteSite(
-                table.name().toString(),
-                kind,
-                member.in().file().path(),
-                at.start(),
+                fixes.table().name().toString(),
+                fixes.write(),
+                finding.path(),
+                finding.start(),
                 WriteSite.Status.VIOLATING,
-                rule.id());
-        Problem problem = new Problem(
-                        rule, at, Optional.of(table.name().toString()), message, Optional.of(fixes.of(kind, gap)))
-                .fixedBy(kind.equals(DIRTY_CHECK) ? FixKind.HOLD_ROW : FixKind.OTHER);
-        findings.add(
-                findings.add(findings.allowances(member), problem.in(member.in().file()))
-                        .map(Allowance::reason)
-                        .map(site::allowed)
-                        .orElse(site));
+                finding.rule().id());
+        findings.add(findings.add(findings.allowances(member), finding)
+                .map(Allowance::reason)
+                .map(site::allowed)
+                .orElse(site));
     }
 }

@@ -48,11 +48,9 @@ import java.util.stream.Stream;
 final class ClaimResultCheck {
 
     private static final String CLAIM_ALL =
-            "Select the keys with FOR UPDATE SKIP LOCKED, claim them, and throw unless the update count equals their number."
-                    + " Then read the jobs again by those keys, in the same transaction, and return those."
-                    + " With JPA, put @Modifying(flushAutomatically = true, clearAutomatically = true) on the update.";
-    private static final String RETURN_CHANGED =
-            "the claim return only the rows that it changes, as with WHERE ... RETURNING. Or store a new UUID.randomUUID() in the claim, and select by it.";
+            "Select the keys FOR UPDATE SKIP LOCKED, claim them, and throw unless the update count equals their number. Then read the jobs again by those keys, in the same transaction.";
+    private static final String CLAIM_ONE =
+            "Claim each job by its key. Only if the update count is 1, read it by that key, in the same transaction.";
 
     private final MethodState body;
     private final Method method;
@@ -124,16 +122,14 @@ final class ClaimResultCheck {
             reportQuery(
                     query.orElseThrow(),
                     "The value that the session remembers is not known to be the epoch that the claim has stored in this row.",
-                    "Claim one row, store its epoch as LAST_INSERT_ID("
-                            + claims.get(0).keys().table().epochColumn()
-                            + " + 1) or from a sequence, and read that value at once. Or read the epoch by the row's key, in the claim's transaction.");
+                    "Read the epoch by the row's key instead, in the claim's transaction.");
             return;
         } else if (query.isPresent()) {
             reportQuery(
                     query.get(),
                     "This query may return a row that the claim did not change, so two workers can get the same epoch.",
-                    (claims.stream().anyMatch(this::takesSeveral) ? CLAIM_ALL + " Or let " : "Let ") + RETURN_CHANGED
-                            + " Or claim one row by its key, and read it by the same key if the update count is 1.");
+                    (claims.stream().anyMatch(this::takesSeveral) ? CLAIM_ALL : CLAIM_ONE)
+                            + OldRows.clearing(body.module()));
             return;
         }
         results.stream()
@@ -171,8 +167,7 @@ final class ClaimResultCheck {
                 session
                         ? "This query may run on another connection than the claim, and return the epoch of another claim."
                         : "The epoch may be read after the claim has committed, or on another DataSource, so a paused worker can get its successor's.",
-                "Run both statements on one DataSource and in one transaction: in a @Transactional method that other beans call, in a TransactionTemplate, or after setAutoCommit(false) in this method."
-                        + " Or let the claim return the epoch, as with RETURNING.");
+                "Run both statements on one DataSource and in one transaction: in a @Transactional method that other beans call, in a TransactionTemplate, or after setAutoCommit(false) in this method.");
     }
 
     private void checkCount(ClaimSteps.Claim claim) {
@@ -194,7 +189,7 @@ final class ClaimResultCheck {
                     method.name()
                             + " goes on as the holder even if this claim changed no row, so the loser works under the winner's epoch.",
                     takesSeveral(claim)
-                            ? CLAIM_ALL + " Or let " + RETURN_CHANGED
+                            ? CLAIM_ALL + OldRows.clearing(body.module())
                             : "Test the update count, and return no epoch if it is 0.");
         }
     }

@@ -154,7 +154,7 @@ record ClaimedEpochs(
                     epoch.span(),
                     written
                             + " may differ from the epoch that the claim stores: the claim must raise the epoch by the same amount, from a value that it compares or that its transaction has locked.",
-                    "Add the epoch that was read to the claim's condition, and add the same amount in both places. Or let the claim return the epoch, as with RETURNING.");
+                    "Add the epoch that was read to the claim's condition, and add the same amount in both places.");
             return true;
         }
         if (claims.stream().anyMatch(claim -> claim.grant().isOldEpoch().test(at(claim, epoch)))

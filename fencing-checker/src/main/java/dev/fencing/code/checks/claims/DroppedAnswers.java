@@ -60,7 +60,7 @@ record DroppedAnswers(
                         call.span(),
                         "The result of '" + Trees.methodOf(call)
                                 + "' tells whether its claim check has found the job, but the worker goes on without testing it.",
-                        "Return or throw if it has not.");
+                        "Test it, and skip the rest of this job if the check has failed.");
             } else if (dropsCountOfReaper(call) && last.hasWorkInIteration(body, call)) {
                 body.problems()
                         .add(new Problem(

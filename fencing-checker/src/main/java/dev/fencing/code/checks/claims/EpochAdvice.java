@@ -4,32 +4,30 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.Initiators;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.advice.RequestAdvice;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Causality;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.CallerFixes;
+import dev.fencing.rule.message.ClaimMessages;
 import dev.fencing.rule.result.Results;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.Wording;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Completes the fix of a finding with what only the Java code shows: who runs the statement, and where an annotation is
@@ -43,24 +41,15 @@ public final class EpochAdvice {
     private final CallGraph graph;
     private final Declarations declarations;
     private final TransactionModel transactions;
-    private final EpochOperands operands;
+    private final WorkerFacts facts;
     private final RequestAdvice requests;
-    private final Map<Member, List<EpochOperands.Operand>> compared = new HashMap<>();
 
-    public EpochAdvice(
-            DeclaredSql sql, Declarations declarations, MethodSummaries summaries, TransactionModel transactions) {
-        this.graph = CallGraph.of(sql.module());
+    public EpochAdvice(WorkerFacts facts, Declarations declarations) {
+        this.graph = facts.graph();
         this.declarations = declarations;
-        this.transactions = transactions;
+        this.transactions = facts.transactions();
         this.requests = new RequestAdvice(graph, declarations);
-        this.operands = new EpochOperands(
-                sql,
-                summaries,
-                Stream.concat(
-                        declarations.claims().stream().map(ClaimTable::epochColumn),
-                        declarations.fenced().stream()
-                                .filter(FencedTable::hasEpochColumn)
-                                .map(FencedTable::epochColumn)));
+        this.facts = facts;
     }
 
     public CheckResult apply(SourceFile file, CheckResult result) {
@@ -79,38 +68,93 @@ public final class EpochAdvice {
     }
 
     private Finding apply(Finding finding, Member member) {
+        // The fix for a job's entity is already fitted to its method.
+        Finding fitted =
+                finding.rule() != Rule.UnfencedWrite && !finding.causality().equals(Causality.NONE)
+                        ? finding
+                        : fitted(finding, member);
+        return declarations.claims().isEmpty()
+                ? fitted
+                : fitted.depending(new CausalLinks(facts, declarations)
+                        .addTo(finding, member)
+                        .causality());
+    }
+
+    private Finding fitted(Finding finding, Member member) {
         Optional<FencedTable> table = finding.table().flatMap(name -> declarations.fenced(Names.table(name)));
         if (finding.rule() == Rule.EpochNotFromClaim && finding.fixKind() == FixKind.TAKE_EPOCH) {
-            List<EpochOperands.Operand> values = operands.expressionAt(member, new Span(finding.start(), finding.end()))
-                    .filter(each -> finding.table().isEmpty())
-                    .<List<EpochOperands.Operand>>map(each -> List.of(new EpochOperands.InBody(each)))
-                    .orElseGet(() -> comparedIn(member));
-            return marks(values)
-                    .map(marks -> finding.advising("If that is the claim's epoch, " + marks + "\nOtherwise: "
-                            + finding.remedy().orElse("")))
-                    .orElseGet(() -> withReturnedEpoch(finding));
+            return ofEpoch(finding, member);
         } else if (table.filter(FencedTable::hasEpochColumn).isPresent()) {
             return withFencedWrite(finding, member, table.get());
+        } else if (finding.fixKind() == FixKind.STOP_JOB
+                && !declarations.claims().isEmpty()) {
+            return ofRejection(finding, member);
         } else if (!NEED_CHECK.contains(finding.rule())
                 || declarations.claims().isEmpty()
-                || Initiators.of(graph).areOnly(Initiators.Kind.REQUEST, member)) {
+                || facts.isOfOperator(member)) {
             return forCallers(finding, member);
         }
-        Finding fitted = forCallers(finding, member);
-        Set<Member> methods = transactions.inTransactionOf(member);
         List<String> steps = new ArrayList<>();
-        table.ifPresent(written -> methods.stream()
+        table.ifPresent(written -> transactions.inTransactionOf(member).stream()
                 .filter(each -> transactions.checksInOwnWrite(each, written.name())
                         && new Roles(graph.module()).fencedWrite(each).isEmpty())
                 .forEach(each -> steps.add(annotate(each, written)
                         + ", because only then does the claim check inside its statement count.")));
-        marks(methods.stream().flatMap(each -> comparedIn(each).stream()).toList())
-                .ifPresent(marks ->
-                        steps.add("A comparison counts as a claim check only if its epoch is marked, so " + marks));
-        return steps.isEmpty()
-                ? fitted
-                : fitted.advising(String.join("\n", steps) + "\nIf that is not enough: "
-                        + fitted.remedy().orElse(""));
+        facts.missingMarks(member).ifPresent(steps::add);
+        if (!steps.isEmpty()) {
+            return finding.saying(finding.message(), String.join("\n", steps)).fixedBy(FixKind.MARK_EPOCH);
+        }
+        return finding.fixKind() == FixKind.ADD_CHECK ? withCheck(finding, member) : forCallers(finding, member);
+    }
+
+    private Finding ofEpoch(Finding finding, Member member) {
+        Optional<ClaimTable> jobs = claimTable(finding);
+        if (jobs.isPresent() && JobCode.isNonJobWriter(member)) {
+            return finding.saying(
+                    finding.message(),
+                    "A @NonJobWriter has no claim, so remove its comparison of "
+                            + jobs.get().epochColumn()
+                            + ". If it must notice other changes, compare a version column instead.");
+} else if (jobs.isPresent() && transactions.claims(member)) {
+return finding.saying(finding.message(), "If this is the claim, let it take only a free job, and store the held status or a new lease.").fixedBy(FixKind.MARK_EPOCH); }
+        return facts.marks(facts.valuesAt(finding, member))
+                .map(marks -> finding.advising("If that is the claim's epoch, " + marks)
+                        .fixedBy(FixKind.MARK_EPOCH))
+                .orElseGet(() -> withReturnedEpoch(finding));
+    }
+
+    /**
+     * A {@code return} would commit the earlier writes of a transaction. In a batch, it would abandon the other jobs.
+     */
+    private Finding ofRejection(Finding finding, Member member) {
+        if (facts.isInLoopOverJobs(member, new Span(finding.start(), finding.end()))) {
+            return finding.advising(
+                    "When the write is rejected, skip the rest of this job, and continue with the next one.");
+        }
+        return finding.rule() == Rule.FencedResultIgnored && facts.begins(member)
+                ? finding.advising(
+                        "Test it before the other work of this transaction, and skip that work if no row was written.")
+                : finding;
+    }
+
+    private Finding withCheck(Finding finding, Member member) {
+        boolean hasTransaction = facts.mayBeInTransaction(member)
+                || facts.around(member).stream().anyMatch(facts::begins);
+        String check = facts.comparing(member)
+                .map(
+                        method -> "The comparison in " + PathMessages.name(method)
+                                + " does not count here. Move it into the condition of an UPDATE of the job's row, and write only after that has found the row.")
+                .or(finding::remedy)
+                .orElse("");
+        return finding.advising(check
+                + (hasTransaction ? "" : " Do both in one transaction.")
+                + (facts.around(member).stream().anyMatch(facts::hasEpoch)
+                        ? ""
+                        : " Pass the epoch in a parameter with @FencingEpoch."));
+    }
+
+    private Optional<ClaimTable> claimTable(Finding finding) {
+        return finding.table().flatMap(name -> declarations.claim(Names.table(name)));
     }
 
     /** A job that was selected before such a claim has the old epoch, and the claim returns no other. */
@@ -120,9 +164,9 @@ public final class EpochAdvice {
         return claims.isEmpty() || types.hasTickets() || !claims.stream().allMatch(EpochTypes::returnsAtMostCount)
                 ? finding
                 : finding.advising(
-                        PathMessages.name(claims.get(0))
-                                + " does not return the epoch. Call it from a new method with @ClaimStatement, in a transaction. If it has changed all its rows,"
-                                + " read each job again by its key, and return those. Let the worker call that method, and pass on its result.");
+                                PathMessages.name(claims.get(0))
+                                        + " does not return the epoch. Wrap it in a @Transactional @ClaimStatement method that tests its count, reads the job again by its key, and returns that. Pass on that result.")
+                        .fixedBy(FixKind.MARK_EPOCH);
     }
 
     private static String annotate(Member method, FencedTable table) {
@@ -134,51 +178,43 @@ public final class EpochAdvice {
         if (finding.rule() != Rule.UnfencedWrite
                 || finding.fixKind() != FixKind.TAKE_EPOCH
                 || table.repository().isPresent()
-                || comparedIn(member).isEmpty()) {
+                || facts.comparedIn(member).isEmpty()) {
             return finding;
         }
         return finding.advising(annotate(member, table)
-                + marks(comparedIn(member)).map(marks -> ", and " + marks).orElse("."));
-    }
-
-    private List<EpochOperands.Operand> comparedIn(Member member) {
-        return compared.computeIfAbsent(member, operands::in);
-    }
-
-    private Optional<String> marks(List<EpochOperands.Operand> values) {
-        return Optional.of(UnmarkedEpochs.behind(graph, values))
-                .filter(places -> !places.isEmpty())
-                .map(places -> "put @FencingEpoch on " + String.join(", and on ", places) + ".");
+                + facts.marks(facts.comparedIn(member))
+                        .map(marks -> ", and " + marks)
+                        .orElse("."));
     }
 
     private Finding forCallers(Finding finding, Member member) {
+        Optional<ClaimTable> table = claimTable(finding);
+        if (table.isPresent()
+                && finding.fixKind() == FixKind.CLAIM
+                && graph.module().hasClaims()
+                && facts.isOfOperator(member)) {
+            return finding.saying(
+                    finding.message(),
+                    ClaimMessages.withoutGrant(table.get(), Wording.PLAIN).text(PathMessages.language(member)));
+        }
         Optional<CallerFixes> both = CallerFixes.of(finding);
         if (both.isEmpty()) {
             return finding;
+        } else if (!facts.isOfWorker(member)) {
+            return facts.withoutClaim(finding, member)
+                    .map(fix -> finding.saying(finding.message(), fix))
+                    .orElseGet(() -> finding.advising(both.get().ofAnyCaller()));
+        } else if (finding.fixKind() != FixKind.DEPENDS_ON_CALLER) {
+            return finding.advising(both.get().ofWorker());
         }
-        Set<Initiators.Kind> initiators = Initiators.of(graph).of(member);
-        if (initiators.equals(Set.of(Initiators.Kind.REQUEST))) {
-            return finding.saying(
-                    finding.message(),
-                    Initiators.ONLY_REQUESTS + "Annotate " + PathMessages.name(member) + " with "
-                            + both.get().ofOperator());
-        } else if (!initiators.contains(Initiators.Kind.WORKER)) {
-            return finding;
-        }
-        String value = finding.table()
-                        .flatMap(name -> declarations.claim(Names.table(name)))
-                        .filter(ClaimTable::hasTicket)
-                        .isPresent()
-                ? "ticket"
-                : "epoch";
-        boolean hasEpoch = JobCode.of(graph.module()).hasClaim(member);
+        String value = table.filter(ClaimTable::hasTicket).isPresent() ? "ticket" : "epoch";
         return finding.advising(both.get().ofWorker() + "\n-- "
-                + (hasEpoch
+                + (facts.hasEpoch(member)
                         ? "Bind the claim's " + value + ". "
                         : "Pass the claim's " + value + " to " + PathMessages.name(member)
-                                + ", in a parameter or record component with @FencingEpoch. ")
-                + "If anything else depends on this write, throw when it changes no row."
-                + (initiators.contains(Initiators.Kind.REQUEST)
+                                + ", in a parameter with @FencingEpoch. ")
+                + "If it changes no row, let no other write for this job commit."
+                + (Initiators.of(graph).of(member).contains(Initiators.Kind.REQUEST)
                         ? "\n-- Web requests run it too, and have no claim. Give them a copy, in a method with "
                                 + both.get().ofOperator()
                         : ""));

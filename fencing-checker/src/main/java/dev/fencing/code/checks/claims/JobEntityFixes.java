@@ -1,169 +1,338 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.Initiators;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.counters.SharedCounters;
-import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Causality;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.message.ClaimMessages;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.Wording;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Writes the fix for a method that changes a job's entity, in the terms of Java, and for whoever runs the method.
+ * Words the finding for a method that changes a job's entity, in the terms of Java, and for whoever runs the method.
  *
- * @param changesEpoch whether the method already assigns the epoch
+ * @param write the library's method that writes, or {@link #DIRTY_CHECK}
  */
 record JobEntityFixes(
-        CallGraph graph,
+        WorkerFacts facts,
         Declarations declarations,
-        Member member,
+        JobChanges changes,
+        Position at,
+        String write,
         ClaimTable table,
-        Optional<Entities.Entity> mapped,
-        boolean changesEpoch) {
+        Optional<Entities.Entity> mapped) {
 
-    String entity() {
-        return mapped.map(Entities.Entity::name).orElse(table.name().toString());
+    static final String DIRTY_CHECK = "DIRTY CHECK";
+
+    /** Reports a write that selects its row by the key alone. */
+    Finding ofUnchecked() {
+        return finding(
+                subject()
+                        + (claims()
+                                ? " without requiring the row to be free."
+                                : " without comparing " + epoch() + " with the claim's " + value() + "."),
+                enqueuing().orElseGet(this::query),
+                FixKind.OTHER);
     }
 
-    String epoch() {
-        return attribute(table.epochColumn());
+    /** Reports the step that is missing between the lock and the commit. */
+    Finding of(Gap gap) {
+        String message = subject() + ", but " + gap.problem() + ".";
+        Optional<String> enqueuing = enqueuing();
+        if (enqueuing.isPresent()) {
+            return finding(message, enqueuing.get(), FixKind.OTHER);
+        } else if (gap.asksForLock()) {
+            return ofUnlocked(message, gap);
+        }
+        return finding(message, gap.lowersEpoch() && !claims() ? ownColumn() : gap.fix(), FixKind.OTHER);
     }
 
-    String value() {
-        return table.hasTicket() ? "ticket" : "epoch";
+    /**
+     * Reports the error in the statement that a locked entity amounts to. The hint says why a test is not in that
+     * statement.
+     */
+    Finding of(Finding statement, Optional<Gap> hint) {
+        FixKind kind = statement.fixKind();
+        if (hint.isPresent()) {
+            return facts.missingMarks(member())
+                    .map(marks -> finding(subject() + ", but " + hint.get().problem() + ".", marks, FixKind.MARK_EPOCH))
+                    .orElseGet(() -> of(hint.get()));
+        }
+        Finding found = finding(statement.message(), afterLock(statement), kind);
+// Several methods may rely on one helper that compares wrongly.
+List<Causality.Prerequisite> shared = CausalLinks.about(Causality.Kind.COMPARISON, facts.comparing(member()).filter(any -> kind == FixKind.DEPENDS_ON_CALLER).stream()).toList();
+return found.depending(found.causality().breaking(shared.stream()).needing(shared.stream()));
+    }
+
+    /** Reports a delete that would be correct if the worker were. */
+    Finding besideWrongWorker() {
+        Finding alone = ofUnchecked();
+        return finding(alone.message(), alone.remedy().orElse(""), FixKind.MEND_WORKER);
     }
 
     boolean claims() {
-        return graph.module().methods().callee(member).claims();
+        return graph().module().methods().callee(member()).claims();
     }
 
-    /** Returns the fix for a write by the library's method {@code kind}. The gap is that of a locked entity. */
-    String of(String kind, Optional<Gap> gap) {
-        String fix;
-        if (gap.isEmpty()) {
-            fix = "Use " + query(kind);
-        } else if (gap.get().asksForLock()) {
-            fix = gap.get().fix() + " " + afterLock() + " Or use " + query(kind)
-                    + (hasVersion() ? " If @Version makes it safe, " + ClaimMessages.ON_ONE_STATEMENT : "");
-        } else {
-            fix = gap.get().lowersEpoch() && !claims() ? ownColumn() : gap.get().fix();
+    private String afterLock(Finding statement) {
+        FixKind kind = statement.fixKind();
+        if (kind == FixKind.MARK_CLAIM) {
+            return "Annotate " + PathMessages.name(member()) + " with @ClaimStatement.";
+        } else if (kind == FixKind.CLAIM && claims()) {
+            return changesEpoch()
+                    ? "Let the locking query select only free jobs, and change " + epoch()
+                            + " on every path that claims one."
+                    : newEpoch();
+        } else if (kind == FixKind.CLAIM && facts.isOfOperator(member())) {
+            return ClaimMessages.withoutGrant(table, Wording.PLAIN).text(PathMessages.language(member()));
+        } else if (!kind.dependsOnCaller() && (kind != FixKind.CLAIM || !facts.isOfWorker(member()))) {
+            return statement.remedy().orElse("");
         }
-        boolean mayOverwrite = !claims() && ManagedEntities.insertsOrUpdates(kind);
-        return (gap.filter(each -> !each.asksForLock()).isEmpty() ? annotation() : "")
-                + fix
-                + (mayOverwrite
-                        ? " To enqueue a job, use persist or an insert: saving a new object with an assigned key overwrites the job that has it."
-                        : "");
+        return facts.withoutClaim(statement, member())
+                .or(this::comparison)
+                .orElseGet(() -> "The test in " + PathMessages.name(facts.comparing(member()).orElse(member())) + " does not always stop a stale worker. Skip the job whenever " + epoch() + " differs from the claim's " + value() + ".");
     }
 
-    /** Returns the fix for the finding about the statement that a locked entity amounts to. */
-    String of(Finding statement) {
-        return statement.fixKind() == FixKind.DEPENDS_ON_CALLER || (statement.fixKind() == FixKind.CLAIM && claims())
-                ? annotation() + afterLock()
-                : statement.remedy().map(each -> each + "\n").orElse("")
-                        + "A condition may also be tested in Java, between the lock and the first change.";
+    private Finding ofUnlocked(String message, Gap gap) {
+        Optional<Member> finder = ownFinder();
+        List<String> rest = Stream.concat(
+                        Stream.of("Do that in a @Transactional method.")
+                                .filter(any -> !facts.mayBeInTransaction(member())),
+                        (claims()
+                                        ? Optional.of(newEpoch()).filter(any -> !changesEpoch())
+                                        : facts.isOfOperator(member())
+                                                ? annotation()
+                                                : comparison().filter(any -> !facts.isOfReaper(member())))
+                                .stream())
+                .toList();
+        Finding found = finding(
+                message,
+                Stream.concat(Stream.of(finder.map(JobEntityFixes::lock).orElse(gap.fix())), rest.stream())
+                        .collect(Collectors.joining(" ")),
+                FixKind.OTHER);
+        // One annotation mends every method that lacks nothing else.
+        List<Causality.Prerequisite> shared =
+                CausalLinks.about(Causality.Kind.LOCK, finder.stream()).toList();
+        return found.depending(found.causality()
+                .breaking(shared.stream().filter(any -> !facts.isOfOperator(member())))
+                .needing(shared.stream().filter(any -> rest.isEmpty())));
     }
 
-    private boolean isOfOperator() {
-        return !claims()
-                && (JobCode.isNonJobWriter(member) || Initiators.of(graph).areOnly(Initiators.Kind.REQUEST, member));
+    /**
+     * Returns the query that loads the job, if all its callers change jobs in a transaction. A lock would break any
+     * other caller.
+     */
+    private Optional<Member> ownFinder() {
+        Links links = Links.of(graph());
+        List<Member> finders = links.from(member()).stream()
+                .filter(link -> mapped.filter(entity -> graph().body(member())
+                                .type(link.call())
+                                .content()
+                                .name()
+                                .equals(entity.className()))
+                        .isPresent())
+                .map(Links.Link::callee)
+                .distinct()
+                .toList();
+        return finders.stream()
+                .findFirst()
+                .filter(finder -> finders.size() == 1
+                        && !finder.hasBody()
+                        && !finder.isCompiled()
+                        && !Trees.hasAnnotation(finder.method().annotations(), "Lock"))
+                .filter(finder -> links.to(finder).stream()
+                        .map(Links.Link::caller)
+                        .allMatch(caller -> facts.begins(caller)
+                                && !changes.dirtyIn(caller, mapped.orElseThrow())
+                                        .isEmpty()));
     }
 
-    private boolean hasVersion() {
-        return mapped.stream()
-                .flatMap(each -> graph.module().hierarchy(each.in()).stream())
-                .flatMap(ProgramIndex.Known::fields)
-                .anyMatch(each -> Trees.hasAnnotation(each.field().annotations(), "Version"));
+    private static String lock(Member finder) {
+        boolean isSql = finder.method().annotations().stream()
+                .anyMatch(each -> each.is("NativeQuery")
+                        || each.value("nativeQuery")
+                                .filter(value -> Trees.isLiteral(value, "true"))
+                                .isPresent());
+        return (isSql ? "Add FOR UPDATE to the query of " : "Put @Lock(LockModeType.PESSIMISTIC_WRITE) on ")
+                + PathMessages.name(finder) + ".";
     }
 
-    private String annotation() {
-        return isOfOperator()
-                        && new Roles(graph.module())
-                                .nonJobTables(member).keySet().stream().noneMatch(table.name()::matches)
-                ? Initiators.ONLY_REQUESTS + "Annotate " + PathMessages.name(member) + " with " + nonJobWriter() + ". "
-                : "";
-    }
-
-    private String nonJobWriter() {
-        return PathMessages.language(member).nonJobWriter(table.name().toString(), false);
-    }
-
-    private String afterLock() {
-        if (claims()) {
-            boolean isMapped = mapped.stream()
-                    .allMatch(each ->
-                            graph.module().field(each.className(), epoch()).isPresent());
-            return "After the lock, test that the job is free unless the query does, and "
-                    + (table.hasTicket() ? "store a new random UUID in " : "add 1 to ") + epoch() + "."
-                    + (isMapped ? "" : " First add that attribute to " + entity() + ".");
-        }
-        String ending = "it may change the status of a running job, also "
-                + (table.hasTicket() ? "set " + epoch() + " to null" : "add 1 to " + epoch())
-                + ", which stops the worker.";
-        boolean mayReset = changesEpoch && !table.hasTicket();
-        if (isOfOperator()) {
-            return mayReset ? ownColumn() : "If " + ending;
-        }
-        return "After the lock, a worker may go on only if " + epoch() + " equals its claim's " + value()
+    /** Returns what a worker's comparison lacks, if anything. */
+    private Optional<String> comparison() {
+        if (facts.comparing(member()).isPresent()) {
+            return facts.missingMarks(member()).filter(any -> facts.around(member()).stream().noneMatch(facts::hasEpoch)); }
+        return Optional.of("After the lock, go on only if " + epoch() + " equals the claim's " + value()
                 + (table.hasStatus()
                         ? " and " + attribute(table.statusColumn()) + " is "
                                 + String.join(" or ", table.claimedStatuses())
                         : "")
-                + ". Pass that " + value() + " in a parameter with @FencingEpoch."
-                + (Initiators.of(graph).areOnly(Initiators.Kind.WORKER, member)
+                + "."
+                + (facts.around(member()).stream().anyMatch(facts::hasEpoch)
                         ? ""
-                        : " A cancel or retry needs a method of its own with " + nonJobWriter() + "."
-                                + (mayReset ? "" : " If " + ending))
-                + (mayReset ? " " + ownColumn() : "");
+                        : " Pass that " + value() + " in a parameter with @FencingEpoch.")
+                + (facts.isOfWorker(member())
+                        ? ""
+                        : "\nIf no worker runs this, annotate " + PathMessages.name(member()) + " with "
+                                + nonJobWriter() + " instead."));
+    }
+
+    private Optional<String> annotation() {
+        boolean isPresent = new Roles(graph().module())
+                .nonJobTables(member()).keySet().stream().anyMatch(table.name()::matches);
+        return isPresent
+                ? Optional.empty()
+                : Optional.of(facts.annotate(member()) + nonJobWriter() + "."
+                        + (assigns(table.statusColumn()) && !changesEpoch()
+                                ? " To stop a running worker, also "
+                                        + (table.hasTicket()
+                                                ? "set " + epoch() + " to null."
+                                                : "add 1 to " + epoch() + ".")
+                                : ""));
+    }
+
+    private String newEpoch() {
+        boolean isMapped = mapped.stream()
+                .allMatch(each ->
+                        graph().module().field(each.className(), epoch()).isPresent());
+        return "After the lock, " + (table.hasTicket() ? "store a new random UUID in " : "add 1 to ") + epoch() + "."
+                + (isMapped ? "" : " First add that attribute to " + entity() + ".");
+    }
+
+    /** Returns the fix for saving an object that no query has loaded. */
+    private Optional<String> enqueuing() {
+        TypedBody body = graph().body(member());
+        List<Expression> saved = body.syntax().calls().stream()
+                .filter(call -> write.equals(call.name() + "()") && call.span().end() == at.span().end())
+                .flatMap(call -> call.arguments().stream())
+                .flatMap(each -> body.syntax().sources().ends(each).stream())
+                .toList();
+        boolean isNew = !saved.isEmpty()
+                && saved.stream()
+                        .allMatch(each -> each instanceof Expression.New
+                                || (each instanceof Expression.Call call
+                                        && !body.targets(call).isEmpty()
+                                        && body.targets(call).stream()
+                                                .allMatch(target ->
+                                                        !facts.transactions().has(target, Effect.DATABASE)
+                                                                && target.hasBody())));
+        return Optional.of("Enqueue the job with EntityManager.persist or an INSERT, because " + write
+                        + " overwrites a job that has the same key.")
+                .filter(any -> isNew && !claims() && ManagedEntities.insertsOrUpdates(write));
+    }
+
+    private String query() {
+        String next = SharedCounters.in(graph().module(), declarations)
+                .nextValues()
+                .getOrDefault(table.epochColumn(), epoch() + " + 1");
+        if (claims()) {
+            return "Use an update query that sets " + epoch()
+                    + (table.hasTicket() ? " to a new random UUID" : " = " + next)
+                    + " where the row is free, and test its count. Then read the job again by its key, and return that."
+                    + OldRows.clearing(graph().module());
+        }
+        boolean deletes = ManagedEntities.deletes(write);
+        String query = "Use " + (deletes ? "a delete" : "an update") + " query on " + entity();
+        if (facts.isOfOperator(member())) {
+            return query + ", in a method with " + nonJobWriter() + "."
+                    + (deletes
+                            ? ""
+                            : " If it changes the status, also set " + epoch() + " = "
+                                    + (table.hasTicket() ? "NULL" : next) + ".");
+        }
+        if (facts.isOfReaper(member())) {
+            return query + " whose own condition requires that the job is not held, or that its lease has expired.";
+        }
+        return query + " whose condition has " + epoch() + " = :" + value()
+                + (table.hasStatus() ? " and the held status" : "")
+                + (facts.isOfWorker(member())
+                        ? ", and test its count."
+                        : ". If no worker runs it, exclude held jobs instead.");
+    }
+
+    private Finding finding(String message, String fix, FixKind kind) {
+        Finding found = new Problem(
+                        claims() ? Rule.UnfencedClaim : Rule.UnfencedAcknowledgement,
+                        at.span(),
+                        Optional.of(table.name().toString()),
+                        message,
+                        Optional.of(fix))
+                .fixedBy(kind)
+                .in(member().in().file());
+        return found.depending(Causality.of(found)
+                .breaking(CausalLinks.about(
+                        Causality.Kind.CHANGES, Stream.of(member()).filter(any -> write.equals(DIRTY_CHECK)))));
+    }
+
+    private String subject() {
+        return write.equals(DIRTY_CHECK)
+                ? "This changes a managed " + entity()
+                : write + " writes the claim table " + table.name();
+    }
+
+    private boolean changesEpoch() {
+        return assigns(table.epochColumn());
+    }
+
+    private boolean assigns(String column) {
+        return mapped.stream()
+                .flatMap(entity -> changes.dirtyIn(member(), entity).values().stream())
+                .flatMap(List::stream)
+                .flatMap(each -> each.attribute().stream())
+                .anyMatch(each -> each.name().equals(attribute(column)));
     }
 
     private String ownColumn() {
         return CallerFixes.forReset(table, Wording.ofEntity(table.name(), Map.of(table.epochColumn(), epoch())));
     }
 
-    private String query(String kind) {
-        String next = SharedCounters.in(graph.module(), declarations)
-                .nextValues()
-                .getOrDefault(table.epochColumn(), epoch() + " + 1");
-        if (claims()) {
-            return "an update query that sets " + epoch()
-                    + (table.hasTicket() ? " to a new random UUID" : " = " + next)
-                    + " where the row is free, and test its count. Then read the job again by its key, and return that."
-                    + (mapped.filter(Entities.Entity::tracked).isPresent()
-                            ? " Put @Modifying(flushAutomatically = true, clearAutomatically = true) on the update, or JPA returns the entity with its old "
-                                    + value() + "."
-                            : "");
-        }
-        boolean deletes = ManagedEntities.deletes(kind);
-        String query = (deletes ? "a delete" : "an update") + " query on " + entity();
-        if (isOfOperator()) {
-            return query + " that excludes claimed rows"
-                    + (deletes
-                            ? ", or that has this annotation."
-                            : ", or that has this annotation and sets " + epoch() + " = "
-                                    + (table.hasTicket() ? "NULL" : next) + ".");
-        }
-        return query + " whose condition has " + epoch() + " = :" + value()
-                + (table.hasStatus() ? " and the held status" : "")
-                + ", or excludes claimed rows, and test its count.";
+    private String nonJobWriter() {
+        return PathMessages.language(member()).nonJobWriter(table.name().toString(), false);
+    }
+
+    private String entity() {
+        return mapped.map(Entities.Entity::name).orElse(table.name().toString());
+    }
+
+    private String epoch() {
+        return attribute(table.epochColumn());
+    }
+
+    private String value() {
+        return table.hasTicket() ? "ticket" : "epoch";
     }
 
     private String attribute(String column) {
-        return mapped.map(each -> Entities.of(graph.module()).attribute(each, column))
+        return mapped.map(each -> Entities.of(graph().module()).attribute(each, column))
                 .orElse(column);
+    }
+
+    private Member member() {
+        return at.member();
+    }
+
+    private CallGraph graph() {
+        return facts.graph();
     }
 }

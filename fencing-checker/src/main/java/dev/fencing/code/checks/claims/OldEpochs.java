@@ -67,17 +67,16 @@ final class OldEpochs {
         String value = claim.keys().table().hasTicket() ? "ticket" : "epoch";
         search.found.entrySet().stream()
                 .limit(1)
-                .forEach(
-                        each -> body.report(
-                                Rule.EpochNotFromClaim,
-                                each.getKey(),
-                                (each.getValue() == OldRows.Cause.CACHED
-                                                ? "JPA answers this query with the entity that it loaded before the claim"
-                                                : "This row was read before the claim")
-                                        + ", so " + method.method().name() + " returns the old " + value
-                                        + ". No claim check passes with it, and the job never completes.",
-                                "Read the row again by its key after the claim, in the same transaction, and return that."
-                                        + " With JPA, first clear the persistence context: put @Modifying(flushAutomatically = true, clearAutomatically = true) on the update."));
+                .forEach(each -> body.report(
+                        Rule.EpochNotFromClaim,
+                        each.getKey(),
+                        (each.getValue() == OldRows.Cause.CACHED
+                                        ? "JPA answers this query with the entity that it loaded before the claim"
+                                        : "This row was read before the claim")
+                                + ", so " + method.method().name() + " returns the old " + value
+                                + ". No claim check passes with it, and the job never completes.",
+                        "Read the row again by its key after the claim, in the same transaction, and return that."
+                                + OldRows.clearing(body.module())));
     }
 
     /**

@@ -187,4 +187,14 @@ final class OldRows {
                 .filter(field -> isEpoch(module, field))
                 .isPresent();
     }
+
+    /**
+     * Returns the step without which JPA reads a job with its old epoch. It is empty if the program has no managed
+     * entity.
+     */
+    static String clearing(ProgramIndex module) {
+        return Entities.of(module).all().stream().anyMatch(Entities.Entity::tracked)
+                ? " With JPA, the update needs @Modifying(flushAutomatically = true, clearAutomatically = true)."
+                : "";
+    }
 }

@@ -265,7 +265,8 @@ public final class RepeatedKeyCheck {
                                         + " are deleted, and this insert may be given the key of one.")
                         + " Its " + table.epochColumn()
                         + " then starts again, so a stale worker of the deleted row can pass its claim check.",
-                "Keep the row and update it, or give each job a generated key, or draw every epoch from a sequence.");
+                "Let each claim set " + table.epochColumn()
+                        + " to the next value of a named sequence, which starts above all stored epochs.");
     }
 
     /** Whether a method makes the row of a lock on the way to taking it. */

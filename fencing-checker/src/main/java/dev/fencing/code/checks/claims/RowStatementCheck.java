@@ -2,7 +2,6 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.goals.JavaChecks;
 import dev.fencing.code.execution.JobCode;
@@ -46,20 +45,17 @@ import java.util.Optional;
  * statement. Each path gives one statement, and an error in any of them rejects the change.
  */
 public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueries queries) {
-    /**
-     * Checks the statements of one change of an entity, and returns the first error, which the caller reports in its
-     * own words.
-     */
-    Optional<Gap> checkChange(
+    /** Checks the statements of one change of an entity, and returns the first error. */
+    Optional<Finding> checkChange(
             Member member, Span at, List<RowStatement> statements, JobEntityFixes fixes, FileFindings findings) {
-        List<Gap> errors = new ArrayList<>();
+        List<Finding> errors = new ArrayList<>();
         for (RowStatement statement : statements) {
             CheckResult result = check(member, at, statement);
             for (Finding each : result.findings()) {
                 if (each.rule() == Rule.RevivedJob || each.rule() == Rule.EpochReset) {
                     findings.add(findings.allowances(member), each.withoutEdits());
                 } else {
-                    errors.add(statement.hint().orElseGet(() -> explained(statement, each, fixes)));
+                    errors.add(fixes.of(each, statement.hint()));
                 }
             }
             result.sites().stream().filter(any -> errors.isEmpty()).forEach(findings::add);
@@ -68,16 +64,16 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
     }
 
     /**
-     * Whether a method such as {@code deleteByStatus} deletes only jobs that no worker can get any more. Spring Data
-     * selects the entities without a lock, and then deletes each by its key.
+     * Checks that a method such as {@code deleteByStatus} deletes only jobs that no worker can get any more. Spring
+     * Data selects the entities without a lock, and then deletes each by its key.
      */
-    boolean provesPurge(Member method, Span at, FileFindings findings) {
+    CheckResult checkPurge(Member method, Span at) {
         DeclaredSql declared = new DeclaredSql(module, Map.of());
         Optional<String> statement = LockedQueries.derivedDelete(module, method)
                 .filter(any -> !method.hasBody()
                         && method.method().annotations().stream().allMatch(RowStatementCheck::keepsQuery));
         if (statement.isEmpty()) {
-            return false;
+            return CheckResult.empty();
         }
         SqlText text = SqlText.builder().appendAt(statement.get(), at.start()).build();
         WriteContext passed =
@@ -90,11 +86,7 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
                 Bindings.unknown(),
                 Optional.empty(),
                 passed.with(List.of(), new SelectedFirst(passed.values())));
-        CheckResult result =
-                queries.check(method.in().file().path(), module.sql().parse(text), place);
-        boolean isProved = result.findings().isEmpty() && !result.sites().isEmpty();
-        result.sites().stream().filter(any -> isProved).forEach(findings::add);
-        return isProved;
+        return queries.check(method.in().file().path(), module.sql().parse(text), place);
     }
 
     /** An unknown annotation may be composed of {@code @Query}. */
@@ -108,14 +100,6 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
                 .forEach((statement, at) -> check(member, at, statement).findings().stream()
                         .filter(each -> each.order().isPresent())
                         .forEach(each -> findings.add(findings.allowances(member), each.withoutEdits())));
-    }
-
-    private static Gap explained(RowStatement statement, Finding error, JobEntityFixes fixes) {
-        return new Gap(
-                "with the lock at " + statement.lockedAt().describe() + " and the tests since then, it acts as \""
-                        + statement.sql() + "\". " + error.message().replaceFirst("\\.$", ""),
-                fixes.of(error),
-                Optional.empty());
     }
 
     private CheckResult check(Member member, Span at, RowStatement statement) {

@@ -104,7 +104,7 @@ public final class WorkerCallCheck {
                                 : "This worker" + what + "A stale worker would change its successor's row.",
                         Optional.of(
                                 call.isWatchdog()
-                                        ? "Give the task a statement of its own that requires an expired lease. If it means to end any claim, put @NonJobWriter on this method."
+                                        ? "Give the task a statement of its own, which repeats the test for expiry in its condition."
                                         : "Give the worker a statement of its own that compares the claim's epoch, and test its count."));
                 Optional<Indirection> former = FormerClaimReports.ofWriterCall(
                         graph.module(), call.link().callee(), call.table(), each -> uses(each, CHANGES_HELD_ROWS));

@@ -3,6 +3,7 @@ package dev.fencing.code.checks.paths;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathFixes;
 import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.claims.CausalLinks;
 import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.entities.OrmRules.Fault;
 import dev.fencing.code.checks.entities.OrmWrites;
@@ -27,8 +28,10 @@ import dev.fencing.code.state.Allowance;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Causality;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -307,10 +310,14 @@ public final class PathCheck {
                         subject + ", but " + fault.problem() + calls + ".",
                         fault.fix()
                                 + (route.start().hasClaim()
+                                                || route.start().isBackground()
+                                                || fault.kind() != FixKind.ADD_CHECK
                                         ? ""
-                                        : route.start().isBackground()
-                                                ? " If a stale write does no harm here, use @NonJobWriter with background = true."
-                                                : " If this is no job, use @NonJobWriter."))
+                                        : " If this is no job, use @NonJobWriter."))
+                .fixedBy(fault.kind())
+                .depending(fault.check()
+                        .map(method -> CausalLinks.onCheckIn(method, graph))
+                        .orElse(Causality.NONE))
                 .relatedTo(fault.exit()
                         .flatMap(exit -> exit.line()
                                 .map(line -> new Interleaving.Step(

@@ -13,6 +13,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.types.Exceptions;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,26 +72,30 @@ public final class ResultCheck {
             case IGNORED -> ignored(defect, body);
             case RETRIED ->
                 swallowed(
-                        defect,
-                        "This write can run again after it changed no row, although the worker may have lost its claim.",
-                        "Return or throw if no row was written, and exclude that exception from any retry.");
+                                defect,
+                                "This write can run again after it changed no row, although the worker may have lost its claim.",
+                                "Return or throw if no row was written, and exclude that exception from any retry.")
+                        .fixedBy(FixKind.STOP_JOB);
             case CONTINUED ->
                 swallowed(
-                        defect,
-                        "The worker continues"
-                                + (defect.other().matches("\\w+") ? " with " + defect.other() + "()" : "")
-                                + " after this write changed no row, although it may have lost its claim.",
-                        "Return or throw if no row was written.");
+                                defect,
+                                "The worker continues"
+                                        + (defect.other().matches("\\w+") ? " with " + defect.other() + "()" : "")
+                                        + " after this write changed no row, although it may have lost its claim.",
+                                "Return or throw if no row was written.")
+                        .fixedBy(FixKind.STOP_JOB);
             case CAUGHT ->
                 swallowed(
-                        defect,
-                        "The worker catches the exception of a rejected write and continues without its claim.",
-                        "Rethrow " + defect.name() + ", or return from the method.");
+                                defect,
+                                "The worker catches the exception of a rejected write and continues without its claim.",
+                                "Rethrow " + defect.name() + ", or return from the method.")
+                        .fixedBy(FixKind.STOP_JOB);
             case CAUGHT_WITH_OTHERS ->
                 swallowed(
-                        defect,
-                        "This clause also catches the exception of a rejected write, so the worker continues without its claim.",
-                        rethrow(defect));
+                                defect,
+                                "This clause also catches the exception of a rejected write, so the worker continues without its claim.",
+                                rethrow(defect))
+                        .fixedBy(FixKind.STOP_JOB);
             case DISCARDED ->
                 swallowed(
                         defect,
@@ -121,10 +126,11 @@ public final class ResultCheck {
                 ? "The result of this write "
                 : "The result of '" + defect.name() + "' ";
         return new Problem(
-                Rule.FencedResultIgnored,
-                defect.at(),
-                result + defect.mistake().description() + ". A rejected write can go unnoticed.",
-                defect.mistake().fix());
+                        Rule.FencedResultIgnored,
+                        defect.at(),
+                        result + defect.mistake().description() + ". A rejected write can go unnoticed.",
+                        defect.mistake().fix())
+                .fixedBy(isDropped(defect) ? FixKind.STOP_JOB : FixKind.OTHER);
     }
 
     /** Describes a call or annotation that leaves no count to test. */

@@ -17,6 +17,7 @@ import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.parse.KeyLists;
 import dev.fencing.rule.parse.ParsedSql;
@@ -111,11 +112,12 @@ public final class TestedWriteCheck {
 
     private static Problem continued(Expression write, Expression next) {
         return new Problem(
-                Rule.WorkAfterRejection,
-                write.span(),
-                "After this write changed no row, the worker still writes with " + Trees.methodOf(next)
-                        + "(), although it may have lost its claim.",
-                "Return or throw if no row was written.");
+                        Rule.WorkAfterRejection,
+                        write.span(),
+                        "After this write changed no row, the worker still writes with " + Trees.methodOf(next)
+                                + "(), although it may have lost its claim.",
+                        "Return or throw if no row was written.")
+                .fixedBy(FixKind.STOP_JOB);
     }
 
     private static Problem partlyRejected(Expression write) {

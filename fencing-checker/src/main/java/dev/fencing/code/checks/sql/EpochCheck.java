@@ -44,7 +44,10 @@ public final class EpochCheck {
                                 "The epoch passed to '" + KotlinLibrary.sourceName(passed.to())
                                         + "' does not come from the claim: " + other.what() + ".",
                                 Origins.isForeign(other) ? fixForeign(body) : FIX)
-                        .fixedBy(Origins.isForeign(other) ? FixKind.OTHER : FixKind.TAKE_EPOCH);
+                        .fixedBy(
+                                !Origins.isForeign(other)
+                                        ? FixKind.TAKE_EPOCH
+                                        : body.module().hasClaims() ? FixKind.OTHER : FixKind.MARK_EPOCH);
                 Finding finding = problem.in(body.file());
                 findings.add(
                         body.place(),
@@ -77,10 +80,9 @@ public final class EpochCheck {
     }
 
     private static String fixForeign(MethodState body) {
-        return (body.module().hasClaims()
-                        ? ""
-                        : "Mark the method that claims the job with @ClaimStatement, if it lacks that. ")
-                + FIX_FOREIGN;
+        return body.module().hasClaims()
+                ? FIX_FOREIGN
+                : "Pass the result of the method that claims the job, which needs @ClaimStatement.";
     }
 
     /** In a private helper, unknown origins are resolved or reported when its callers are checked. */

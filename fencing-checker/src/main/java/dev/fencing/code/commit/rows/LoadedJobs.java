@@ -174,7 +174,7 @@ public final class LoadedJobs {
                                         lock.span(),
                                         "this job is not in the persistence context yet, although the code at "
                                                 + load.describe() + " may have loaded it"))
-                .map(RowGaps::loadedBefore);
+                .map(load -> RowGaps.loadedBefore(load, byThisTransaction.test(Mark.Loaded.How.ITSELF)));
     }
 
     /** Returns the state after a statement has changed rows of a claim table, which refreshes no object. */

@@ -1,0 +1,68 @@
+package dev.fencing.code.checks.assumed;
+
+import dev.fencing.code.assumptions.Doubt;
+import dev.fencing.code.assumptions.Premise;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Rule;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The fixes for errors that an assumption would settle. Such code already has the step that the usual fix asks for, in
+ * a form that the check cannot follow.
+ */
+final class Rewrites {
+
+    private Rewrites() {}
+
+    /** Returns nothing if the usual fix fits. */
+    static Optional<String> of(Finding finding, Set<Doubt> doubts) {
+        if (finding.fixKind() == FixKind.MARK_EPOCH) {
+            return Optional.empty();
+        }
+        return Stream.of(
+                        Premise.SQL_CHECKS_CLAIM,
+                        Premise.SAME_TRANSACTION,
+                        Premise.FRESH_ENTITY,
+                        Premise.NO_FURTHER_WORK,
+                        Premise.SAME_JOB)
+                .filter(premise -> doubts.stream().anyMatch(each -> each.premise() == premise))
+                .flatMap(premise -> of(finding, premise).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> of(Finding finding, Premise premise) {
+        Rule rule = finding.rule();
+        boolean isWrite = rule == Rule.UnfencedWrite;
+        boolean needsCheck = isWrite || rule == Rule.UnfencedAcknowledgement;
+        return switch (premise) {
+            case SQL_CHECKS_CLAIM ->
+                when(
+                        needsCheck || rule == Rule.UnfencedClaim,
+                        "Use a plain UPDATE, DELETE or SELECT … FOR UPDATE for each job, with the key and the epoch or ticket as parameters of its WHERE clause." + (isWrite ? " Write after it, in the same transaction." : ""));
+            case SAME_TRANSACTION ->
+                when(
+                        isWrite,
+                        "Move the claim check directly before this write, and both into a new @Transactional method of an injected bean, on the default DataSource.");
+            case FRESH_ENTITY ->
+                when(
+                        isWrite && finding.fixKind() != FixKind.MEND_CHECK,
+                        "Load this entity after the claim check, and change that object.");
+            case NO_FURTHER_WORK ->
+                when(
+                        rule == Rule.FencedOutSwallowed,
+                        "Skip whatever follows for the same job. If only other jobs follow, keep the code, and add the assumption.");
+            case SAME_JOB ->
+                when(
+                        needsCheck || rule == Rule.EpochNotFromClaim,
+                        "Pass the claim's result to this code as an argument, with no queue, map, field or conversion on the way. Take the job's values only from that.");
+            case SAVES_LOCKED_JOB -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> when(boolean applies, String fix) {
+        return applies ? Optional.of(fix) : Optional.empty();
+    }
+}

@@ -1,0 +1,137 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Span;
+import dev.fencing.javac.EpochNotFromClaim;
+import dev.fencing.javac.FencedResultIgnored;
+import dev.fencing.javac.UnfencedAcknowledgement;
+import dev.fencing.javac.UnfencedClaim;
+import dev.fencing.javac.UnfencedWrite;
+import dev.fencing.rule.Causality;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
+import dev.fencing.table.Declarations;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Gives each finding of a program with claim tables its {@link Causality}, from the methods around it. */
+public record CausalLinks(WorkerFacts facts, Declarations declarations) {
+
+    /**
+     * Returns what a write needs if the claim check in a method is at fault. Its statement may be in a mapper that it
+     * calls.
+     */
+    public static Causality onCheckIn(Member method, CallGraph graph) {
+        return Causality.NONE.needing(about(
+                Causality.Kind.CHECK,
+                Stream.concat(
+                        Stream.of(method),
+                        Links.of(graph).from(method).stream()
+                                .map(Links.Link::callee)
+                                .filter(each -> !each.hasBody()))));
+    }
+
+    Finding addTo(Finding finding, Member member) {
+        Causality own = Causality.of(finding);
+        Causality all = switch (finding.rule()) {
+            case UnfencedClaim, UnfencedAcknowledgement -> ofJobWrite(finding, member, own);
+            case UnfencedWrite -> ofWrite(finding, member, own);
+            case EpochNotFromClaim -> ofEpoch(finding, member, own);
+            case FencedResultIgnored -> own.breaking(about(Causality.Kind.TEST, Stream.of(member)));
+            default -> own;
+        };
+        return finding.depending(
+                all.equals(Causality.NONE) ? all : all.breaking(Stream.of(Causality.Kind.PROOFS.of(finding.path()))));
+    }
+
+    static Stream<Causality.Prerequisite> about(Causality.Kind kind, Stream<Member> methods) {
+        return methods.map(each -> kind.of(each.className() + "."
+                + each.method().name() + ":" + each.method().span().start()));
+    }
+
+    private Causality ofJobWrite(Finding finding, Member member, Causality own) {
+        if (finding.fixKind() == FixKind.MARK_CLAIM) {
+            return own.breaking(about(Causality.Kind.CLAIM, Stream.of(member)));
+        } else if (facts.isOfOperator(member)
+                || Set.of(FixKind.MEND_WORKER, FixKind.DECLARE_WRITER, FixKind.SELECT_JOBS)
+                        .contains(finding.fixKind())) {
+            return own;
+        }
+        Causality ofWorker = own.breaking(finding.table().map(Causality.Kind.WORKER::of).stream());
+        // A statement that only misses a cancel still counts as a claim check.
+        if (facts.transactions().claims(member) || finding.order().isPresent()) {
+            return ofWorker;
+        }
+        return ofWorker.breaking(about(Causality.Kind.CHECK, Stream.of(member)))
+                .needing(about(
+                        Causality.Kind.EPOCH,
+                        Stream.of(member).filter(each -> !facts.comparedIn(each).isEmpty())));
+    }
+
+    private Causality ofEpoch(Finding finding, Member member, Causality own) {
+        TransactionModel model = facts.transactions();
+        Span at = new Span(finding.start(), finding.end());
+        List<Member> receivers = finding.table().isPresent()
+                ? List.of(member)
+                : model.links().from(member).stream()
+                        .filter(link -> link.call().arguments().stream()
+                                .anyMatch(each -> each.span().contains(at)))
+                        .map(Links.Link::callee)
+                        .toList();
+        return own.breaking(about(Causality.Kind.EPOCH, receivers.stream()))
+                
+                .needing(about(Causality.Kind.CLAIM, model.inTransactionOf(member).stream()));
+    }
+
+    private Causality ofWrite(Finding finding, Member member, Causality own) {
+        if ( finding.table()
+                        .flatMap(name -> declarations.fenced(Names.table(name)))
+                        .filter(table -> !table.hasEpochColumn())
+                        .isEmpty()) {
+            return own;
+        }
+        List<Member> way = Stream.concat(
+                        Stream.of(member),
+                        finding.paths().stream()
+                                .flatMap(paths -> paths.writes().stream().limit(1))
+                                .flatMap(write -> write.calls().stream().skip(1))
+                                .flatMap(call ->
+                                        facts.graph().declared(call.type(), Names.simple(call.member())).stream()))
+                .toList();
+        Optional<Member> inTransaction = way.stream()
+                .filter(facts::begins)
+                .findFirst()
+                .or(() -> Optional.of(member).filter(facts::mayBeInTransaction));
+        // Outside a transaction, a comparison alone would not help. But if there is one, the transaction is what is
+        // missing.
+        List<Member> around = inTransaction
+                .map(each -> List.copyOf(facts.around(each)))
+                .orElseGet(() -> way.stream()
+                        .filter(each -> !facts.comparedIn(each).isEmpty())
+                        .toList());
+        boolean compares = around.stream().anyMatch(each -> !facts.comparedIn(each).isEmpty());
+// If the finding names the check that is at fault, no other statement is its cause.
+Stream<Causality.Prerequisite> checks = Stream.concat(about(Causality.Kind.CHECK, around.stream().filter(any -> own.needs().isEmpty())), about(Causality.Kind.EPOCH, Stream.concat(way.stream(), around.stream()).filter(any -> compares)));
+        return switch (finding.fixKind()) {
+            case ADD_CHECK, MEND_CHECK -> own.needing(checks);
+            case OBEY_CHECK ->
+                own.needing(about(Causality.Kind.TEST, around.stream()))
+                        .needing(checks)
+                        .needing(declarations.claims().stream()
+                                .map(table ->
+                                        Causality.Kind.STATUSES.of(table.name().toString())));
+            // A remote worker without a claim check looks like any other request.
+            default ->
+                facts.isOfOperator(member)
+                                && inTransaction.filter(facts::hasEpoch).isPresent()
+                        ? own.needing(checks)
+                        : own;
+        };
+    }
+}

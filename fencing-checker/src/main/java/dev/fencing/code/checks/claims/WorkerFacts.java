@@ -1,0 +1,199 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.tree.Trees;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.Initiators;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
+import dev.fencing.rule.message.CallerFixes;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Tells what the code around a finding already does, so that its fix asks only for the rest. No verdict depends on it.
+ */
+public final class WorkerFacts {
+
+    private final CallGraph graph;
+    private final TransactionModel transactions;
+    private final EpochOperands operands;
+    private final Map<Member, List<EpochOperands.Operand>> compared = new HashMap<>();
+
+    public WorkerFacts(
+            DeclaredSql sql, Declarations declarations, MethodSummaries summaries, TransactionModel transactions) {
+        this.graph = transactions.graph();
+        this.transactions = transactions;
+        this.operands = new EpochOperands(
+                sql,
+                summaries,
+                Stream.concat(
+                        declarations.claims().stream().map(ClaimTable::epochColumn),
+                        declarations.fenced().stream()
+                                .filter(FencedTable::hasEpochColumn)
+                                .map(FencedTable::epochColumn)));
+    }
+
+    CallGraph graph() {
+        return graph;
+    }
+
+    TransactionModel transactions() {
+        return transactions;
+    }
+
+    List<EpochOperands.Operand> comparedIn(Member member) {
+        return compared.computeIfAbsent(member, operands::in);
+    }
+
+    /** Returns the value at a finding, or else those that its statement compares. */
+    List<EpochOperands.Operand> valuesAt(Finding finding, Member member) {
+        return operands.expressionAt(member, new Span(finding.start(), finding.end()))
+                .filter(each -> finding.table().isEmpty())
+                .<List<EpochOperands.Operand>>map(each -> List.of(new EpochOperands.InBody(each)))
+                .orElseGet(() -> comparedIn(member));
+    }
+
+    /** Returns a method that compares an epoch in each transaction of a member. */
+    Optional<Member> comparing(Member member) {
+        return around(member).stream()
+                .filter(each -> !comparedIn(each).isEmpty())
+                .findFirst();
+    }
+
+    /** Returns the clause that says where these values lack {@code @FencingEpoch}. */
+    Optional<String> marks(List<EpochOperands.Operand> values) {
+        return Optional.of(UnmarkedEpochs.behind(graph, values))
+                .filter(places -> !places.isEmpty())
+                .map(places -> "put @FencingEpoch on " + String.join(", and on ", places) + ".");
+    }
+
+    /** Returns the fix if the transaction of a member compares an epoch that is not marked. */
+    Optional<String> missingMarks(Member member) {
+        return marks(transactions.inTransactionOf(member).stream()
+                        .flatMap(each -> comparedIn(each).stream())
+                        .toList())
+                .map(marks -> "To make the comparison a claim check, " + marks);
+    }
+
+    boolean begins(Member member) {
+        return member.hasBody() && !member.isCompiled() && transactions.mayBegin(member);
+    }
+
+    boolean mayBeInTransaction(Member member) {
+        return !beginnings(member).isEmpty();
+    }
+
+    /** Returns the methods that run in every transaction of a member. Without one, it returns the member's callees. */
+    Set<Member> around(Member member) {
+        Set<Member> common = new LinkedHashSet<>(transactions.inTransactionOf(member));
+        beginnings(member).forEach(each -> common.retainAll(transactions.inTransactionOf(each)));
+        return common;
+    }
+
+    /** Whether only requests and non-job writers run a member. */
+    boolean isOfOperator(Member member) {
+        Set<Initiators.Kind> initiators = Initiators.of(graph).of(member);
+        return !transactions.claims(member)
+                && !initiators.contains(Initiators.Kind.WORKER)
+                && (initiators.equals(Set.of(Initiators.Kind.REQUEST))
+                        || nearest(
+                                        member,
+                                        each -> JobCode.isNonJobWriter(each)
+                                                || transactions.links().to(each).isEmpty())
+                                .stream()
+                                .map(JobCode::isNonJobWriter)
+                                .reduce(Boolean::logicalAnd)
+                                .orElse(false));
+    }
+
+    boolean isOfWorker(Member member) {
+        return Initiators.of(graph).of(member).contains(Initiators.Kind.WORKER);
+    }
+
+    /** Whether a timer runs a member, and none of its callers claims a job or has a claim. */
+    boolean isOfReaper(Member member) {
+        JobCode jobs = JobCode.of(graph.module());
+        Set<Member> callers = transactions.links().above(Stream.of(member));
+        return graph.module().hasClaims()
+                && !isOfWorker(member)
+                && callers.stream().anyMatch(each -> jobs.calledAs(each).equals(Optional.of(JobCode.Kind.SCHEDULED)))
+                && callers.stream()
+                        .noneMatch(each -> transactions.claims(each)
+                                || transactions.claimMethods().areReachedFrom(each));
+    }
+
+    /** Whether a member has a parameter that carries an epoch, or claims a job itself. */
+    boolean hasEpoch(Member member) {
+        return JobCode.of(graph.module()).hasClaim(member)
+                || transactions.callees(member).anyMatch(transactions::claims);
+    }
+
+    /** Whether leaving the method at some code would also leave other jobs undone. */
+    boolean isInLoopOverJobs(Member member, Span at) {
+        TypedBody body = graph.body(member);
+        return body.syntax()
+                .nodes(Statement.Loop.class)
+                .filter(loop -> loop.body().span().contains(at)).filter(loop -> body.syntax().expressions().stream().noneMatch(each -> Trees.isFunction(each) && loop.span().contains(each.span()) && each.span().contains(at)))
+                .anyMatch(loop -> loop.over()
+                                .filter(jobs -> transactions.types().holdsClaims(body.type(jobs)))
+                                .isPresent()
+                        || transactions.links().from(member).stream()
+                                .anyMatch(
+                                        link -> loop.span().contains(link.call().span())
+                                                && transactions.claims(link.callee())));
+    }
+
+    /** Returns the words that begin the fix for code without a claim, up to its annotation. */
+    String annotate(Member member) {
+        boolean isInherited = transactions.links().above(Stream.of(member)).stream()
+                .anyMatch(each -> !each.equals(member) && JobCode.isNonJobWriter(each));
+        return (isInherited ? "A caller's annotation does not cover a claim table. " : "")
+                + (isOfOperator(member) ? "Annotate " : "If no worker runs it, annotate ") + PathMessages.name(member)
+                + " with ";
+    }
+
+    /** Returns the fix of a statement that fits its callers, if they are known to have no claim. */
+    Optional<String> withoutClaim(Finding statement, Member member) {
+        return CallerFixes.of(statement)
+                .filter(any -> !isOfWorker(member))
+                .flatMap(fixes -> isOfOperator(member) || statement.fixKind() == FixKind.DECLARE_WRITER
+                        ? Optional.of(annotate(member) + fixes.ofOperator())
+                        : fixes.ofReaper().filter(any -> isOfReaper(member)));
+    }
+
+    private List<Member> beginnings(Member member) {
+        return nearest(member, this::begins);
+    }
+
+    /** Returns the first method that passes a test on each way up from a member, which may be that member. */
+    private List<Member> nearest(Member member, Predicate<Member> test) {
+        return Worklist.closure(
+                        List.of(member),
+                        next -> test.test(next)
+                                ? Stream.empty()
+                                : transactions.links().to(next).stream().map(Links.Link::caller))
+                .stream()
+                .filter(test)
+                .toList();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.fencing.rule;
+
+import dev.fencing.javac.UnfencedAcknowledgement;
+import dev.fencing.javac.UnfencedClaim;
+import dev.fencing.javac.UnparsableSql;
+import dev.fencing.javac.UnreadInput;
+import dev.fencing.javac.UnverifiableSql;
+import dev.fencing.javac.UnverifiableWrite;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Links a finding to those that follow from it, or from which it follows. It only decides how findings are shown, and
+ * never whether a build fails. This type is internal.
+ *
+ * <p>A worker that compares no epoch has no claim check. So its writes are unproved too, and so is a cancel that relies
+ * on that check. All three findings go once the comparison is added.
+ *
+ * @param breaks what the check could not establish because of this finding
+ * @param needs what its own proof lacks, with the most likely cause first
+ */
+public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
+
+    public static final Causality NONE = new Causality(List.of(), List.of());
+
+    /** What a proof can rely on. */
+    public enum Kind {
+        /** The held statuses of a table are declared. */
+        STATUSES,
+        /** A method that claims is marked so. */
+        CLAIM,
+        /** A method is given the epoch of a claim. */
+        EPOCH,
+        /** A query locks its jobs. */
+        LOCK,
+/** A comparison in Java stops every stale worker. */
+COMPARISON,
+        /** A method may change a job's entity. One fix mends all its changes. */
+        CHANGES,
+        /** A method checks the claim. */
+        CHECK,
+        /** A method acts on the result of its claim check. */
+        TEST,
+        /** The statements of a table's worker are correct. */
+        WORKER,
+        /** All statements of a table are known. */
+        STATEMENTS,
+        /** The proofs in a file reach their end. */
+        PROOFS;
+
+        public Prerequisite of(String subject) {
+            return new Prerequisite(this, subject);
+        }
+    }
+
+    /** @param subject the name of the table, method or file */
+    public record Prerequisite(Kind kind, String subject) {}
+
+    /** Returns what the Java analysis has found, or else what the SQL alone shows. */
+    public static Causality of(Finding finding) {
+        if (!finding.causality().equals(NONE)) {
+            return finding.causality();
+        }
+        String table = finding.table().orElse("");
+        if (finding.fixKind() == FixKind.DECLARE_STATUS) {
+            return NONE.breaking(Stream.of(Kind.STATUSES.of(table)));
+        } else if (finding.fixKind() == FixKind.MEND_WORKER) {
+            // SQL that was not read has no table.
+            return NONE.needing(Stream.of(
+                    Kind.STATUSES.of(table), Kind.WORKER.of(table), Kind.STATEMENTS.of(table), Kind.STATEMENTS.of("")));
+        }
+        return switch (finding.rule()) {
+            case UnfencedClaim, UnfencedAcknowledgement ->
+                new Causality(List.of(Kind.STATEMENTS.of(table)), List.of(Kind.STATUSES.of(table)));
+            case UnverifiableSql, UnverifiableWrite, UnparsableSql, UnreadInput ->
+                NONE.breaking(Stream.of(Kind.STATEMENTS.of(table)));
+            default -> NONE;
+        };
+    }
+
+    public Causality breaking(Stream<Prerequisite> more) {
+        return new Causality(Stream.concat(breaks.stream(), more).toList(), needs);
+    }
+
+    public Causality needing(Stream<Prerequisite> more) {
+        return new Causality(breaks, Stream.concat(needs.stream(), more).toList());
+    }
+}
