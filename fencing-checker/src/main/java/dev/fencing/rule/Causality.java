@@ -64,7 +64,7 @@ COMPARISON,
         String table = finding.table().orElse("");
         if (finding.fixKind() == FixKind.DECLARE_STATUS) {
             return NONE.breaking(Stream.of(Kind.STATUSES.of(table)));
-        } else if (finding.fixKind() == FixKind.MEND_WORKER) {
+        } else if (finding.fixKind() == FixKind.MEND_WORKER) { return NONE.needing(Stream.of(Kind.STATUSES.of(table), Kind.WORKER.of(table))); } else if (finding.fixKind() == FixKind.MEND_OTHERS) {
             // SQL that was not read has no table.
             return NONE.needing(Stream.of(
                     Kind.STATUSES.of(table), Kind.WORKER.of(table), Kind.STATEMENTS.of(table), Kind.STATEMENTS.of("")));

@@ -19,7 +19,7 @@ public enum FixKind {
     OTHER,
     /** As {@link #DEPENDS_ON_CALLER}, for a statement that does not look like a worker's. */
     DECLARE_WRITER,
-    /** As {@link #DEPENDS_ON_CALLER}, for a statement that is not about one job, and so takes no epoch. */
+    /** The statement is not about one job, and so takes no epoch. Its fix may depend on the caller too. */
     SELECT_JOBS,
     /** The table's declaration lacks a held status. */
     DECLARE_STATUS,
@@ -29,6 +29,8 @@ public enum FixKind {
     MARK_EPOCH,
     /** The code is correct once the worker's statements are. */
     MEND_WORKER,
+/** The code is correct once all statements of its table are known. */
+MEND_OTHERS,
     /** A write needs a claim check. */
     ADD_CHECK,
     /** Its claim check lacks a step, such as the lock. */
@@ -38,7 +40,9 @@ public enum FixKind {
     /** The worker must leave its job after a rejected write. */
     STOP_JOB;
 
-    public boolean dependsOnCaller() {
+    public boolean isElsewhere() { return this == MEND_WORKER || this == MEND_OTHERS; }
+
+public boolean dependsOnCaller() {
         return this == DEPENDS_ON_CALLER || this == DECLARE_WRITER || this == SELECT_JOBS;
     }
 }

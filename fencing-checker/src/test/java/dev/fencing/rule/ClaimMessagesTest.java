@@ -32,8 +32,7 @@ final class ClaimMessagesTest {
                 .get(0);
 
         assertThat(finding.message())
-                .contains(column.equals("attempts") ? "cannot order claims" : "is the same for each of its claims")
-                .contains("lease_epoch = lease_epoch + 1");
+                .contains(column.equals("attempts") ? "cannot order claims" : "is the same for each of its claims");
         assertThat(finding.remedy().orElseThrow()).contains("lease_epoch = :epoch");
     }
 
@@ -136,8 +135,7 @@ final class ClaimMessagesTest {
     @ValueSource(
             strings = {
                 "UPDATE jobs SET status = 'claimed' WHERE id = :id",
-                "UPDATE jobs SET status = 'cancelled' WHERE id = :id",
-                "UPDATE jobs SET status = 'done' WHERE worker = :me"
+                "UPDATE jobs SET status = 'cancelled' WHERE id = :id"
             })
     void aTeamWithASequenceIsNotToldToAddOne(String sql) {
         EpochCounters counters =

@@ -226,17 +226,17 @@ public final class ConsoleReport {
         }
         reported.finding()
                 .order()
-                .ifPresent(order -> text.append("\n    order: ").append(oneLine(order.describe())));
+                .ifPresent(order -> text.append("\n  order: ").append(oneLine(order.describe())));
         reported.finding()
                 .remedy()
                 .ifPresent(fix -> text.append("\n  fix: ")
                         .append(Printable.clean(fix).strip().replace("\n", "\n       ")));
         reported.followers().stream()
                 .limit(MAX_LISTED)
-                .forEach(each -> text.append("\n    related: ")
+                .forEach(each -> text.append("\n  related: ")
                         .append(oneLine(each.place() + ": " + FollowingFindings.label(each) + ".")));
         if (reported.followers().size() > MAX_LISTED) {
-            text.append("\n    related: ")
+            text.append("\n  related: ")
                     .append(Counted.of(reported.followers().size() - MAX_LISTED, "more place"));
         }
         return text.toString();

@@ -164,8 +164,7 @@ record RejectedJobWrite(
         boolean omitsKey = ClaimWrites.omitsKey(target, write);
         if (omitsKey && ClaimWrites.renewsByOwner(target, write)) {
             return Optional.of(plain.withAdvice(Advice.of(
-                            "It renews all leases of one owner, and has no single epoch. If a late renewal does no harm, ")
-                    .append(allowance())));
+                            "It renews all leases of one owner, and has no single epoch. If a late renewal does no harm, ").append(allowance())).fixedBy(FixKind.SELECT_JOBS));
         } else if (ClaimWrites.sweeps(target, write)) {
             return Optional.of(ofSweep(plain, mayBeRequest));
         } else if (omitsKey && !target.hasTicket()) {

@@ -59,7 +59,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
         if (finding.fixKind() == FixKind.MARK_CLAIM) {
             return own.breaking(about(Causality.Kind.CLAIM, Stream.of(member)));
         } else if (facts.isOfOperator(member)
-                || Set.of(FixKind.MEND_WORKER, FixKind.DECLARE_WRITER, FixKind.SELECT_JOBS)
+                || finding.fixKind().isElsewhere() || Set.of( FixKind.DECLARE_WRITER, FixKind.SELECT_JOBS)
                         .contains(finding.fixKind())) {
             return own;
         }

@@ -293,7 +293,7 @@ public final class ClaimEntityCheck {
             CheckResult purge = mayBePurge(use, table) ? rules.checkPurge(at.member(), use.at()) : CheckResult.empty();
             if (purge.findings().isEmpty() && !purge.sites().isEmpty()) {
                 purge.sites().forEach(findings::add);
-            } else if (purge.findings().stream().anyMatch(each -> each.fixKind() == FixKind.MEND_WORKER)) {
+            } else if (purge.findings().stream().anyMatch(each -> each.fixKind().isElsewhere())) {
                 report(fixes.besideWrongWorker(), fixes, findings);
             } else {
                 isProved(

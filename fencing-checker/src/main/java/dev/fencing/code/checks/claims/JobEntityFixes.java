@@ -89,7 +89,7 @@ return found.depending(found.causality().breaking(shared.stream()).needing(share
     /** Reports a delete that would be correct if the worker were. */
     Finding besideWrongWorker() {
         Finding alone = ofUnchecked();
-        return finding(alone.message(), alone.remedy().orElse(""), FixKind.MEND_WORKER);
+        return finding(alone.message(), alone.remedy().orElse(""), FixKind.MEND_OTHERS);
     }
 
     boolean claims() {
