@@ -33,8 +33,8 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
         EPOCH,
         /** A query locks its jobs. */
         LOCK,
-/** A comparison in Java stops every stale worker. */
-COMPARISON,
+        /** A comparison in Java stops every stale worker. */
+        COMPARISON,
         /** A method may change a job's entity. One fix mends all its changes. */
         CHANGES,
         /** A method checks the claim. */
@@ -64,7 +64,9 @@ COMPARISON,
         String table = finding.table().orElse("");
         if (finding.fixKind() == FixKind.DECLARE_STATUS) {
             return NONE.breaking(Stream.of(Kind.STATUSES.of(table)));
-        } else if (finding.fixKind() == FixKind.MEND_WORKER) { return NONE.needing(Stream.of(Kind.STATUSES.of(table), Kind.WORKER.of(table))); } else if (finding.fixKind() == FixKind.MEND_OTHERS) {
+        } else if (finding.fixKind() == FixKind.MEND_WORKER) {
+            return NONE.needing(Stream.of(Kind.STATUSES.of(table), Kind.WORKER.of(table)));
+        } else if (finding.fixKind() == FixKind.MEND_OTHERS) {
             // SQL that was not read has no table.
             return NONE.needing(Stream.of(
                     Kind.STATUSES.of(table), Kind.WORKER.of(table), Kind.STATEMENTS.of(table), Kind.STATEMENTS.of("")));

@@ -29,8 +29,8 @@ public enum FixKind {
     MARK_EPOCH,
     /** The code is correct once the worker's statements are. */
     MEND_WORKER,
-/** The code is correct once all statements of its table are known. */
-MEND_OTHERS,
+    /** The code is correct once all statements of its table are known. */
+    MEND_OTHERS,
     /** A write needs a claim check. */
     ADD_CHECK,
     /** Its claim check lacks a step, such as the lock. */
@@ -40,9 +40,11 @@ MEND_OTHERS,
     /** The worker must leave its job after a rejected write. */
     STOP_JOB;
 
-    public boolean isElsewhere() { return this == MEND_WORKER || this == MEND_OTHERS; }
+    public boolean isElsewhere() {
+        return this == MEND_WORKER || this == MEND_OTHERS;
+    }
 
-public boolean dependsOnCaller() {
+    public boolean dependsOnCaller() {
         return this == DEPENDS_ON_CALLER || this == DECLARE_WRITER || this == SELECT_JOBS;
     }
 }

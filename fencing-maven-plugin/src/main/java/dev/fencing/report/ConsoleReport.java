@@ -224,9 +224,7 @@ public final class ConsoleReport {
                             .indent(4)
                             .stripTrailing());
         }
-        reported.finding()
-                .order()
-                .ifPresent(order -> text.append("\n  order: ").append(oneLine(order.describe())));
+        reported.finding().order().ifPresent(order -> text.append("\n  order: ").append(oneLine(order.describe())));
         reported.finding()
                 .remedy()
                 .ifPresent(fix -> text.append("\n  fix: ")
@@ -236,8 +234,7 @@ public final class ConsoleReport {
                 .forEach(each -> text.append("\n  related: ")
                         .append(oneLine(each.place() + ": " + FollowingFindings.label(each) + ".")));
         if (reported.followers().size() > MAX_LISTED) {
-            text.append("\n  related: ")
-                    .append(Counted.of(reported.followers().size() - MAX_LISTED, "more place"));
+            text.append("\n  related: ").append(Counted.of(reported.followers().size() - MAX_LISTED, "more place"));
         }
         return text.toString();
     }

@@ -164,14 +164,29 @@ record RejectedJobWrite(
         boolean omitsKey = ClaimWrites.omitsKey(target, write);
         if (omitsKey && ClaimWrites.renewsByOwner(target, write)) {
             return Optional.of(plain.withAdvice(Advice.of(
-                            "It renews all leases of one owner, and has no single epoch. If a late renewal does no harm, ").append(allowance())).fixedBy(FixKind.SELECT_JOBS));
+                                    "It renews all leases of one owner, and has no single epoch. If a late renewal does no harm, ")
+                            .append(allowance()))
+                    .fixedBy(FixKind.SELECT_JOBS));
         } else if (ClaimWrites.sweeps(target, write)) {
             return Optional.of(ofSweep(plain, mayBeRequest));
         } else if (omitsKey && !target.hasTicket()) {
-            String columns = Stream.concat(target.declaredKey().stream(), Stream.of(target.epochColumn())).map(declared.wording()::column).collect(Collectors.joining(" and "));
-return Optional.of(mayBeRequest && moves.stream().allMatch(Move::keepsClaim)
-? orOperator(plain.withAdvice(Advice.of("If it is for the worker's own job, select that by " + columns + ". If it is for other jobs, ").append(allowance())), true).fixedBy(FixKind.SELECT_JOBS)
-: orOperator(plain.withAdvice(Advice.of("A worker may end only its own claim, so select its job by " + columns + ".")), mayBeRequest));
+            String columns = Stream.concat(target.declaredKey().stream(), Stream.of(target.epochColumn()))
+                    .map(declared.wording()::column)
+                    .collect(Collectors.joining(" and "));
+            return Optional.of(
+                    mayBeRequest && moves.stream().allMatch(Move::keepsClaim)
+                            ? orOperator(
+                                            plain.withAdvice(
+                                                    Advice.of("If it is for the worker's own job, select that by "
+                                                                    + columns + ". If it is for other jobs, ")
+                                                            .append(allowance())),
+                                            true)
+                                    .fixedBy(FixKind.SELECT_JOBS)
+                            : orOperator(
+                                    plain.withAdvice(
+                                            Advice.of("A worker may end only its own claim, so select its job by "
+                                                    + columns + ".")),
+                                    mayBeRequest));
         }
         return Optional.empty();
     }

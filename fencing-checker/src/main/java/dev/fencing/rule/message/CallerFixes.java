@@ -66,10 +66,19 @@ public record CallerFixes(String ofWorker, String ofOperator, Optional<String> o
         return ofWorker + "\n" + WITHOUT_WORKER + ofOperator;
     }
 
-/** Replaces the worker's corrected SQL, which nobody can paste into a query builder. */
-public static Finding inWords(Finding finding, ClaimTable table) {
-return of(finding).filter(any -> finding.fixKind() == FixKind.DEPENDS_ON_CALLER).map(fixes -> finding.withoutEdits().advising("Let its whole condition require the job's key" + (table.hasStatus() ? ", the held status" : "") + " and an equal " + table.epochColumn() + "." + finding.remedy().orElseThrow().substring(fixes.ofWorker().length()))).orElse(finding); }
-
+    /** Replaces the worker's corrected SQL, which nobody can paste into a query builder. */
+    public static Finding inWords(Finding finding, ClaimTable table) {
+        return of(finding)
+                .filter(any -> finding.fixKind() == FixKind.DEPENDS_ON_CALLER)
+                .map(fixes -> finding.withoutEdits()
+                        .advising("Let its whole condition require the job's key"
+                                + (table.hasStatus() ? ", the held status" : "") + " and an equal "
+                                + table.epochColumn() + "."
+                                + finding.remedy()
+                                        .orElseThrow()
+                                        .substring(fixes.ofWorker().length())))
+                .orElse(finding);
+    }
 
     /** Returns the fix for code that resets the epoch, as a retry does to a count of attempts. */
     public static String forReset(ClaimTable table, Wording wording) {

@@ -272,7 +272,7 @@ public final class ClaimMessages {
                 ? general
                 : general.withAdvice(Advice.of(
                                 "Bind the " + (table.hasTicket() ? "ticket" : "epoch")
-                                        + " that the @ClaimStatement method has returned, and pass it here in a parameter with @FencingEpoch.")
+                                        + " that the @ClaimStatement method has returned, and pass it here in a parameter with @FencingEpoch. If it finds no row, let no other write for this job commit.")
                         .as(FixKind.TAKE_EPOCH));
     }
 

@@ -87,7 +87,8 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
     public static Diagnostic besideUnread(Diagnostic alone, String path) {
         return Diagnostic.of(
                 alone.rule(),
-                alone.message() + " The holder may have a statement in " + fileName(path) + " that was not read.", alone.advice().as(FixKind.MEND_OTHERS));
+                alone.message() + " The holder may have a statement in " + fileName(path) + " that was not read.",
+                alone.advice().as(FixKind.MEND_OTHERS));
     }
 
     /** Leaves a statement to the plugin, because javac does not see the worker. */

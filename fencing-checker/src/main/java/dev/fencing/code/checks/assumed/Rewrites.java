@@ -41,7 +41,8 @@ final class Rewrites {
             case SQL_CHECKS_CLAIM ->
                 when(
                         needsCheck || rule == Rule.UnfencedClaim,
-                        "Use a plain UPDATE, DELETE or SELECT … FOR UPDATE for each job, with the key and the epoch or ticket as parameters of its WHERE clause." + (isWrite ? " Write after it, in the same transaction." : ""));
+                        "Use a plain UPDATE, DELETE or SELECT … FOR UPDATE for each job, with the key and the epoch or ticket as parameters of its WHERE clause."
+                                + (isWrite ? " Write after it, in the same transaction." : ""));
             case SAME_TRANSACTION ->
                 when(
                         isWrite,

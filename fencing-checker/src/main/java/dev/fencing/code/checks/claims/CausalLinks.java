@@ -59,8 +59,8 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
         if (finding.fixKind() == FixKind.MARK_CLAIM) {
             return own.breaking(about(Causality.Kind.CLAIM, Stream.of(member)));
         } else if (facts.isOfOperator(member)
-                || finding.fixKind().isElsewhere() || Set.of( FixKind.DECLARE_WRITER, FixKind.SELECT_JOBS)
-                        .contains(finding.fixKind())) {
+                || finding.fixKind().isElsewhere()
+                || Set.of(FixKind.DECLARE_WRITER, FixKind.SELECT_JOBS).contains(finding.fixKind())) {
             return own;
         }
         Causality ofWorker = own.breaking(finding.table().map(Causality.Kind.WORKER::of).stream());
@@ -85,15 +85,14 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                         .map(Links.Link::callee)
                         .toList();
         return own.breaking(about(Causality.Kind.EPOCH, receivers.stream()))
-                
                 .needing(about(Causality.Kind.CLAIM, model.inTransactionOf(member).stream()));
     }
 
     private Causality ofWrite(Finding finding, Member member, Causality own) {
-        if ( finding.table()
-                        .flatMap(name -> declarations.fenced(Names.table(name)))
-                        .filter(table -> !table.hasEpochColumn())
-                        .isEmpty()) {
+        if (finding.table()
+                .flatMap(name -> declarations.fenced(Names.table(name)))
+                .filter(table -> !table.hasEpochColumn())
+                .isEmpty()) {
             return own;
         }
         List<Member> way = Stream.concat(
@@ -115,9 +114,16 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                 .orElseGet(() -> way.stream()
                         .filter(each -> !facts.comparedIn(each).isEmpty())
                         .toList());
-        boolean compares = around.stream().anyMatch(each -> !facts.comparedIn(each).isEmpty());
-// If the finding names the check that is at fault, no other statement is its cause.
-Stream<Causality.Prerequisite> checks = Stream.concat(about(Causality.Kind.CHECK, around.stream().filter(any -> own.needs().isEmpty())), about(Causality.Kind.EPOCH, Stream.concat(way.stream(), around.stream()).filter(any -> compares)));
+        boolean compares =
+                around.stream().anyMatch(each -> !facts.comparedIn(each).isEmpty());
+        // If the finding names the check that is at fault, no other statement is its cause.
+        Stream<Causality.Prerequisite> checks = Stream.concat(
+                about(
+                        Causality.Kind.CHECK,
+                        around.stream().filter(any -> own.needs().isEmpty())),
+                about(
+                        Causality.Kind.EPOCH,
+                        Stream.concat(way.stream(), around.stream()).filter(any -> compares)));
         return switch (finding.fixKind()) {
             case ADD_CHECK, MEND_CHECK -> own.needing(checks);
             case OBEY_CHECK ->

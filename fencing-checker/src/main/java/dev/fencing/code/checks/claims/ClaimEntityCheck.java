@@ -37,7 +37,6 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.context.Protocols;

@@ -115,8 +115,12 @@ public final class EpochAdvice {
                     "A @NonJobWriter has no claim, so remove its comparison of "
                             + jobs.get().epochColumn()
                             + ". If it must notice other changes, compare a version column instead.");
-} else if (jobs.isPresent() && transactions.claims(member)) {
-return finding.saying(finding.message(), "If this is the claim, let it take only a free job, and store the held status or a new lease.").fixedBy(FixKind.MARK_EPOCH); }
+        } else if (jobs.isPresent() && transactions.claims(member)) {
+            return finding.saying(
+                            finding.message(),
+                            "If this is the claim, let it take only a free job, and store the held status or a new lease.")
+                    .fixedBy(FixKind.MARK_EPOCH);
+        }
         return facts.marks(facts.valuesAt(finding, member))
                 .map(marks -> finding.advising("If that is the claim's epoch, " + marks)
                         .fixedBy(FixKind.MARK_EPOCH))

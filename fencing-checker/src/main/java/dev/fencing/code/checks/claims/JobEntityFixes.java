@@ -81,9 +81,12 @@ record JobEntityFixes(
                     .orElseGet(() -> of(hint.get()));
         }
         Finding found = finding(statement.message(), afterLock(statement), kind);
-// Several methods may rely on one helper that compares wrongly.
-List<Causality.Prerequisite> shared = CausalLinks.about(Causality.Kind.COMPARISON, facts.comparing(member()).filter(any -> kind == FixKind.DEPENDS_ON_CALLER).stream()).toList();
-return found.depending(found.causality().breaking(shared.stream()).needing(shared.stream()));
+        // Several methods may rely on one helper that compares wrongly.
+        List<Causality.Prerequisite> shared = CausalLinks.about(
+                        Causality.Kind.COMPARISON,
+                        facts.comparing(member()).filter(any -> kind == FixKind.DEPENDS_ON_CALLER).stream())
+                .toList();
+        return found.depending(found.causality().breaking(shared.stream()).needing(shared.stream()));
     }
 
     /** Reports a delete that would be correct if the worker were. */
@@ -112,7 +115,10 @@ return found.depending(found.causality().breaking(shared.stream()).needing(share
         }
         return facts.withoutClaim(statement, member())
                 .or(this::comparison)
-                .orElseGet(() -> "The test in " + PathMessages.name(facts.comparing(member()).orElse(member())) + " does not always stop a stale worker. Skip the job whenever " + epoch() + " differs from the claim's " + value() + ".");
+                .orElseGet(() -> "The test in "
+                        + PathMessages.name(facts.comparing(member()).orElse(member()))
+                        + " does not always stop a stale worker. Skip the job whenever " + epoch()
+                        + " differs from the claim's " + value() + ".");
     }
 
     private Finding ofUnlocked(String message, Gap gap) {
@@ -182,7 +188,9 @@ return found.depending(found.causality().breaking(shared.stream()).needing(share
     /** Returns what a worker's comparison lacks, if anything. */
     private Optional<String> comparison() {
         if (facts.comparing(member()).isPresent()) {
-            return facts.missingMarks(member()).filter(any -> facts.around(member()).stream().noneMatch(facts::hasEpoch)); }
+            return facts.missingMarks(member())
+                    .filter(any -> facts.around(member()).stream().noneMatch(facts::hasEpoch));
+        }
         return Optional.of("After the lock, go on only if " + epoch() + " equals the claim's " + value()
                 + (table.hasStatus()
                         ? " and " + attribute(table.statusColumn()) + " is "
@@ -224,7 +232,8 @@ return found.depending(found.causality().breaking(shared.stream()).needing(share
     private Optional<String> enqueuing() {
         TypedBody body = graph().body(member());
         List<Expression> saved = body.syntax().calls().stream()
-                .filter(call -> write.equals(call.name() + "()") && call.span().end() == at.span().end())
+                .filter(call -> write.equals(call.name() + "()")
+                        && call.span().end() == at.span().end())
                 .flatMap(call -> call.arguments().stream())
                 .flatMap(each -> body.syntax().sources().ends(each).stream())
                 .toList();

@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.tree.Trees;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -14,6 +13,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.message.CallerFixes;
@@ -153,7 +153,11 @@ public final class WorkerFacts {
         TypedBody body = graph.body(member);
         return body.syntax()
                 .nodes(Statement.Loop.class)
-                .filter(loop -> loop.body().span().contains(at)).filter(loop -> body.syntax().expressions().stream().noneMatch(each -> Trees.isFunction(each) && loop.span().contains(each.span()) && each.span().contains(at)))
+                .filter(loop -> loop.body().span().contains(at))
+                .filter(loop -> body.syntax().expressions().stream()
+                        .noneMatch(each -> Trees.isFunction(each)
+                                && loop.span().contains(each.span())
+                                && each.span().contains(at)))
                 .anyMatch(loop -> loop.over()
                                 .filter(jobs -> transactions.types().holdsClaims(body.type(jobs)))
                                 .isPresent()
