@@ -31,6 +31,10 @@ final class CheckCommand implements Callable<Integer> {
         FailOn threshold = reports.validate(folder);
         Report report = CheckRun.of(input.config(folder), terminal.err()::println);
         reports.publish(report, folder, terminal);
+        if (report.findings().stream()
+                .anyMatch(each -> each.place().path().matches("(.*/)?src/test/(java|kotlin)/.*"))) {
+            terminal.err().println("Some findings are in tests. To leave those out, add --exclude '**/src/test/**'.");
+        }
         if (threshold.fails(report)) {
             return Main.FINDINGS;
         }

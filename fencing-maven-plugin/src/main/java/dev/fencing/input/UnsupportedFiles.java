@@ -40,7 +40,7 @@ final class UnsupportedFiles {
     private static final Pattern LIBRARY =
             Pattern.compile("Repository|Dao\\b|EntityManager|\\b(?:persistence|hibernate|jooq|exposed|slick|gorm)\\b");
 
-    private static final String REMEDY = "Move its SQL to a .sql file.";
+    private static final String REMEDY = "If it runs SQL, move that to a .sql file. If not, exclude it from the check.";
 
     private UnsupportedFiles() {}
 

@@ -63,6 +63,18 @@ final class MainTest {
         assertThat(errors).isEmpty();
     }
 
+    @Test
+    void saysHowToLeaveTestsOut() throws IOException {
+        write("app/src/main/java/App.java", "class App {}");
+        write(
+                "app/src/test/java/Fixture.java",
+                "class Fixture { void clear(java.sql.Statement s) { s.execute(\"" + UNFENCED + "\"); } }");
+        run(1, CHECK + "app");
+        assertThat(errors).contains("--exclude '**/src/test/**'");
+        run(0, CHECK + "--exclude **/src/test/** app");
+        assertThat(errors).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ''                                                  | No command

@@ -257,8 +257,9 @@ public final class Messages {
     public static Advice withoutClaim(SqlOrigin origin, TableName table, Write write) {
         boolean migration = origin instanceof SqlOrigin.Migration;
         boolean copiesRows = write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Query;
-        return Advice.of("A " + (migration ? "migration" : "script") + " has no fencing token. "
-                        + (copiesRows ? "Copy the source rows' epochs too, or stop" : "Stop")
+        return Advice.of((copiesRows
+                                ? "Copy the source rows' epochs too, or stop"
+                                : "A " + (migration ? "migration" : "script") + " has no fencing token. Stop")
                         + " the workers that write "
                         + table
                         + " while it runs, and add this comment "

@@ -132,8 +132,9 @@ public record RefusedWrites(
                         same.stream().anyMatch(each -> finding.start() < Math.max(each.start() + 1, each.end())))
                 .map(same -> finding.saying(
                         finding.message(),
-                        finding.remedy().orElseThrow() + "\nThe comment alone does not get the write past the guards. "
-                                + Refused.remedy(same, false)))
+                        // The last line is a remark for a write that can already run.
+                        finding.remedy().orElseThrow().replaceFirst("\n.*\\z", "")
+                                + "\nThe guards would still refuse it. " + Refused.remedy(same, false)))
                 .orElse(finding);
     }
 

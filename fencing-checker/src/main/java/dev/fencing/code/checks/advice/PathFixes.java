@@ -132,14 +132,24 @@ public final class PathFixes {
     }
 
     private String declare(ReportedPath route, List<PathStep> chain, boolean background) {
-        return writers.declare(chain, route.steps().size() - 1, tables(route.step()), background);
+        boolean needsJob = route.step().reach().cover() == Reach.Cover.NONE
+                && ofSameCall(route.step())
+                        .anyMatch(each -> each.reach().cover() == Reach.Cover.IMPOSSIBLE
+                                && each.reach().onJobConnection());
+        return needsJob
+                ? "give it a @NonJobWriter method of its own, because this call also reaches code that only a job may run."
+                : writers.declare(chain, route.steps().size() - 1, tables(route.step()), background);
+    }
+
+    private Stream<PathStep> ofSameCall(PathStep step) {
+        return paths.steps(step.member()).stream()
+                .filter(each -> each.at().span().equals(step.at().span()));
     }
 
     /** A call has one finding however many tables it writes, and that goes only if the writer names them all. */
     private List<String> tables(PathStep step) {
-        Stream<PathStep> others = paths.steps(step.member()).stream()
-                .filter(each -> each.at().span().equals(step.at().span())
-                        && each.reach().cover() == step.reach().cover()
+        Stream<PathStep> others = ofSameCall(step)
+                .filter(each -> each.reach().cover() == step.reach().cover()
                         && each.reach().open().isEmpty()
                         && !each.reach().table().hasEpochColumn());
         return Stream.concat(Stream.of(step), others)
