@@ -72,9 +72,9 @@ public final class EpochCheck {
                 body.report(
                         Rule.UnverifiableEpoch,
                         call,
-                        "The epoch that " + KotlinLibrary.sourceName(callee.name())
+                        "Any epoch that " + KotlinLibrary.sourceName(callee.name())
                                 + " binds was not checked, because the limit on nested calls was reached.",
-                        FIX);
+                        "If it binds one, do that in a method that is fewer calls away.");
             }
         });
     }
