@@ -17,6 +17,7 @@ import dev.fencing.driver.verdict.CheckedModule;
 import dev.fencing.driver.verdict.Selection;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.report.Report;
+import dev.fencing.rule.JobStep;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.table.Declarations;
 import java.nio.file.Files;
@@ -244,10 +245,15 @@ public final class BuildRun {
                             shared.map(check::run).orElseGet(check::run);
                     progress.now("preparing the report");
                     hasTables |= !build.declarations(program).isEmpty();
+                    List<JobStep> steps = check.steps(found);
                     ModuleReports reporter = new ModuleReports(build, program, today);
                     found.forEach((module, own) -> add(
                             module,
-                            () -> reporter.of(module, own).withSteps(check.steps(module)),
+                            () -> reporter.of(module, own)
+                                    .withSteps(steps.stream()
+                                            .filter(step ->
+                                                    module.inputs().texts().containsKey(step.path()))
+                                            .toList()),
                             build.declarations(program),
                             modules));
                     if (!explanations.add(check, found, shared)) {

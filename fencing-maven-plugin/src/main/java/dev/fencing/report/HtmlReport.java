@@ -1,10 +1,10 @@
 package dev.fencing.report;
 
 import dev.fencing.rule.JobStep;
-import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import io.jstach.jstache.JStache;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,10 +122,14 @@ public final class HtmlReport {
         Map<String, List<FindingRow>> byFile =
                 report.findings().stream().collect(Collectors.groupingBy(FindingRow::path));
         Map<String, List<StatePicture.Item>> byTable = new TreeMap<>();
-        steps(report).forEach(step -> {
+        Map<String, FindingRow> byRelatedPlace = new HashMap<>();
+        shown.forEach(row ->
+                row.related().forEach(place -> byRelatedPlace.putIfAbsent(place.path() + ":" + place.line(), row)));
+        report.all(ModuleReport::steps).forEach(step -> {
             Optional<FindingRow> fault = byFile.getOrDefault(step.path(), List.of()).stream()
                     .filter(row -> isAt(row, step))
                     .min(FindingRow.BY_URGENCY);
+            Optional<FindingRow> related = Optional.ofNullable(byRelatedPlace.get(step.path() + ":" + step.line()));
             String ofTable = writes.stream()
                     .map(TableWrites::table)
                     .filter(each -> each.written() && each.name().equals(TableOverview.name(step.table())))
@@ -135,32 +139,16 @@ public final class HtmlReport {
             byTable.computeIfAbsent(step.table(), key -> new ArrayList<>())
                     .add(new StatePicture.Item(
                             step,
-                            Printable.clean(step.path().substring(step.path().lastIndexOf('/') + 1)) + ":"
-                                    + step.line(),
                             fault.map(row -> row.severity() == Severity.ERROR ? "violating" : "unverified")
-                                    .orElse("muted"),
+                                    .orElse(related.isPresent() ? "unverified" : "muted"),
                             fault.filter(shown::contains)
+                                    .or(() -> related)
                                     .map(FindingRow::anchor)
                                     .orElse(ofTable)));
         });
         return byTable.entrySet().stream()
                 .map(each -> StatePicture.of(TableOverview.name(each.getKey()), each.getValue()))
                 .toList();
-    }
-
-    /** A faulty write that is no move of the protocol, such as a saved entity, may leave a job in any state. */
-    private static Stream<JobStep> steps(BuildReport report) {
-        List<JobStep> moves = report.all(ModuleReport::steps).toList();
-        return Stream.concat(
-                        moves.stream(),
-                        report.findings().stream()
-                                .filter(row ->
-                                        (row.rule() == Rule.UnfencedAcknowledgement || row.rule() == Rule.UnfencedClaim)
-                                                && !row.table().isEmpty())
-                                .filter(row -> moves.stream().noneMatch(step -> isAt(row, step)))
-                                .map(row -> new JobStep(
-                                        row.table(), row.path(), row.line(), "other", List.of(JobStep.ANY), List.of())))
-                .distinct();
     }
 
     private static boolean isAt(FindingRow finding, JobStep step) {

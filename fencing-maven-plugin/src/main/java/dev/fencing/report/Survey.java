@@ -105,13 +105,9 @@ public record Survey(
 
         /** Every claim has a lock or a condition, which protects no later write. Only the check can tell what does. */
         private boolean isUnprovedWorker() {
-            boolean overwrites = uses.stream()
-                    .anyMatch(use -> use.table().ofJobs().isEmpty()
-                            && use.written().form().isRisky());
+
             return !isFenced()
                     && claimed.filter(table -> table.takeover() == InferredTable.Takeover.BY_AGE)
-                            .filter(table ->
-                                    overwrites || !table.hasToken() || table.against(job.name()) != Verdict.NONE)
                             .isPresent();
         }
 

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,6 +21,8 @@ public final class SurveyReport {
     private static final int DRAWN_JOBS = 25;
     private static final int DRAWN_TABLES = 30;
     private static final int ROW = 26;
+    private static final int CHARACTER = 8;
+    private static final int BETWEEN_COLUMNS = 220;
     private static final String CAVEAT =
             "The survey does not see reflection, other services, or schedulers and clients that it does not know.";
 
@@ -138,9 +142,25 @@ public final class SurveyReport {
         return (2 * row + 1) * height / (2 * rows);
     }
 
+    /** A line of advice, and the code to paste with which it may end. */
+    record Advice(String text, String code) {
+        private static final Pattern CODE = Pattern.compile(": (?=@ClaimTable|ALTER |SET |takeover\\.)");
+
+        static Advice of(String line) {
+            Matcher start = CODE.matcher(line);
+            return start.find()
+                    ? new Advice(line.substring(0, start.end()), line.substring(start.end()))
+                    : new Advice(line, "");
+        }
+    }
+
     record Linked(String anchor, SurveyedJobTable.Judged statement) {}
 
-    record Card(int index, SurveyedJobTable table, List<String> items) {
+    record Card(int index, SurveyedJobTable table, List<String> lines) {
+        List<Advice> items() {
+            return lines.stream().map(Advice::of).toList();
+        }
+
         List<Linked> code() {
             return linked(table.statements());
         }
@@ -155,7 +175,6 @@ public final class SurveyReport {
                     code().stream()
                             .map(each -> new StatePicture.Item(
                                     each.statement().step(),
-                                    each.statement().name(),
                                     each.statement().verdict().tone(),
                                     each.anchor()))
                             .toList());
@@ -181,6 +200,24 @@ public final class SurveyReport {
     @JStache(path = "dev/fencing/report/survey.mustache")
     record SurveyPage(
             String title, Survey survey, String order, String caveat, int height, List<Node> left, List<Node> right) {
+        /** The picture is only as wide as its labels need, so that it fits a narrow screen. */
+        int start() {
+            return -room(left);
+        }
+
+        int width() {
+            return room(left) + BETWEEN_COLUMNS + room(right);
+        }
+
+        private static int room(List<Node> nodes) {
+            return CHARACTER
+                    * (2
+                            + nodes.stream()
+                                    .mapToInt(each -> each.label().length())
+                                    .max()
+                                    .orElse(0));
+        }
+
         List<Card> jobTables() {
             return survey.jobTables().stream()
                     .map(table -> new Card(

@@ -63,14 +63,15 @@ public record SurveyedJobTable(
         }
     }
 
-    /** A statement with its code. The method is empty for a script. */
-    public record Judged(JobStep step, String method, String code, Verdict verdict) {
+    /** A statement with its code. */
+    public record Judged(JobStep step, String code, Verdict verdict) {
         String place() {
-            return Printable.clean(step.path() + ":" + step.line() + (method.isEmpty() ? "" : " in " + method));
+            return Printable.clean(
+                    step.path() + ":" + step.line() + (step.method().isEmpty() ? "" : " in " + step.method()));
         }
 
         String name() {
-            return method.isEmpty() ? place() : method;
+            return step.method().isEmpty() ? place() : step.method();
         }
 
         String fault() {

@@ -26,6 +26,7 @@ import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.JobStep;
 import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
@@ -36,6 +37,7 @@ import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.rule.result.UnmarkedWriters;
+import dev.fencing.rule.survey.DeclaredSteps;
 import dev.fencing.rule.survey.JobTableSearch;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
@@ -342,6 +344,11 @@ public final class JavaSources {
     /** Returns the job tables among those that the last {@link #check} has declared. */
     public JobTableSearch.Result jobTables(JobTableSearch search) {
         return last.orElseThrow().survey().jobTables(search);
+    }
+
+    /** Adds to each statement of a job table its method, and the callers that the last {@link #check} has seen. */
+    public List<JobStep> named(DeclaredSteps steps) {
+        return last.map(each -> each.survey().named(steps)).orElse(steps.steps());
     }
 
     /** Fits the fix of a finding about a mapper's statement to the callers that the last {@link #check} has seen. */

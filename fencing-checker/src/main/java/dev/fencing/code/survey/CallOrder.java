@@ -6,7 +6,9 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Roles;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.Transactions;
@@ -141,6 +143,20 @@ final class CallOrder implements StatementOrder {
     public boolean isOfRequest(SurveyedStatement statement) {
         return Links.of(graph).above(sites(statement).stream().map(Site::member)).stream()
                 .anyMatch(each -> EntryPoints.of(graph).of(each).equals(Optional.of(Start.REQUEST)));
+    }
+
+    @Override
+    public boolean isOnlyOfRequests(SurveyedStatement statement) {
+        Set<Member> above = Links.of(graph).above(sites(statement).stream().map(Site::member));
+        Roles roles = new Roles(graph.module());
+        return jobs(statement).isEmpty()
+                && above.stream()
+                        .noneMatch(each ->
+                                JobCode.of(graph.module()).calledAs(each).isPresent())
+                && (isOfRequest(statement)
+                        || above.stream()
+                                .anyMatch(each -> !roles.nonJobTables(each).isEmpty()
+                                        && !roles.isBackgroundWriter(each, any -> true)));
     }
 
     @Override

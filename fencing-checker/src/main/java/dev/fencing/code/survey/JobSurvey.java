@@ -13,11 +13,13 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.survey.JobList.Run;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.JobStep;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.SurveyedJob.Form;
 import dev.fencing.rule.SurveyedJob.Guard;
 import dev.fencing.rule.SurveyedJob.Written;
+import dev.fencing.rule.survey.DeclaredSteps;
 import dev.fencing.rule.survey.JobTableSearch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,6 +37,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the paths, effects and findings of a finished check from the side of each job. */
 public final class JobSurvey {
@@ -73,7 +76,7 @@ public final class JobSurvey {
     private final StoredValues stored;
     private final EarlierReads reads;
     private final WriteForms forms;
-    private final List<Run> all;
+    private @Nullable List<Run> all;
 
     public JobSurvey(OrmAnalysis orm, Paths paths) {
         this.orm = orm;
@@ -82,11 +85,14 @@ public final class JobSurvey {
         this.stored = new StoredValues(orm);
         this.reads = new EarlierReads(orm);
         this.forms = new WriteForms(orm);
-        this.all = new JobList(graph).all(paths);
     }
 
     public JobTableSearch.Result jobTables(JobTableSearch search) {
-        return new JobTables(orm, all).find(search);
+        return new JobTables(orm, new CallOrder(graph, allRuns())).find(search);
+    }
+
+    public List<JobStep> named(DeclaredSteps steps) {
+        return new StepActors(orm, steps).named();
     }
 
     public List<SurveyedJob> jobs(List<Finding> findings) {
@@ -94,7 +100,7 @@ public final class JobSurvey {
                 .filter(each -> UNCLEAR.contains(each.rule()) && each.paths().isEmpty())
                 .collect(Collectors.groupingBy(Finding::path));
         Map<Member, Run> runs = new LinkedHashMap<>();
-        all.stream()
+        allRuns().stream()
                 .filter(run -> orm.scopes().isChecked(run.job().member()))
                 .forEach(run -> runs.put(run.job().member(), run));
         Set<Member> wiring = runs.values().stream()
@@ -299,5 +305,12 @@ public final class JobSurvey {
 
     private static List<String> names(Collection<Member> members) {
         return members.stream().map(PathMessages::name).distinct().toList();
+    }
+
+    private List<Run> allRuns() {
+        if (all == null) {
+            all = new JobList(graph).all(paths);
+        }
+        return all;
     }
 }

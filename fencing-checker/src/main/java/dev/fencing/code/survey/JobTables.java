@@ -31,6 +31,7 @@ import dev.fencing.rule.survey.StoredValue;
 import dev.fencing.rule.survey.SurveyedStatement;
 import dev.fencing.rule.survey.TableStatements;
 import dev.fencing.sql.SqlText;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,21 +70,22 @@ final class JobTables {
     private final Map<String, List<Member>> byName;
     private final Set<Member> writing = new HashSet<>();
 
-    JobTables(OrmAnalysis orm, List<JobList.Run> runs) {
+    JobTables(OrmAnalysis orm, CallOrder order) {
         this.orm = orm;
         this.graph = orm.graph();
-        this.order = new CallOrder(graph, runs);
+        this.order = order;
         this.names = new SourceNames(graph.module());
         this.byFile = graph.members()
                 .collect(Collectors.groupingBy(each -> each.in().file().path()));
         this.byName = graph.members()
                 .collect(Collectors.groupingBy(each ->
                         Names.simple(each.className()) + "." + each.method().name()));
+        List.copyOf(Entities.of(graph.module()).all())
+                .forEach(entity -> tablesOfEntities.put(entity.name(), table(entity)));
     }
 
     JobTableSearch.Result find(JobTableSearch search) {
-        List.copyOf(Entities.of(graph.module()).all())
-                .forEach(entity -> tablesOfEntities.put(entity.name(), table(entity)));
+
         search.writes().forEach(this::addWrite);
         graph.module().files().forEach(file -> addFile(file, search.mapperSql()));
         List<SurveyedStatement> unnamed = computed.values().stream()
@@ -109,6 +111,28 @@ final class JobTables {
                             each, new ClaimingMethods(graph, order).of(each), new TakeoverCalls(order).of(each))));
         });
         return new JobTableSearch.Result(found, unnamed);
+    }
+
+    /**
+     * Returns the queries that choose jobs of a declared table by their age. It reads only the files that name the
+     * lease.
+     */
+    List<SurveyedStatement> reaping(ClaimTable table) {
+        Pattern lease =
+                Pattern.compile(Pattern.quote(table.leaseColumn()).replace("_", "\\E_?\\Q"), Pattern.CASE_INSENSITIVE);
+        graph.module().files().stream()
+                .filter(file -> table.hasLease() && lease.matcher(file.text()).find())
+                .flatMap(file -> graph.members(file).stream())
+                .forEach(member -> {
+                    if (member.hasBody()) {
+                        addQueries(member);
+                    } else {
+                        addDeclaredQuery(member, Map.of());
+                    }
+                });
+        return statements.getOrDefault(table.name().name(), List.of()).stream()
+                .filter(each -> each.isQuery() && each.testsAge(table.leaseColumn()))
+                .toList();
     }
 
     private void addWrite(SeenUpdate update) {
@@ -177,7 +201,7 @@ final class JobTables {
     }
 
     /** The SQL in a constant runs where the constant is used. */
-    private List<Site> uses(Member member, Span at) {
+    List<Site> uses(Member member, Span at) {
         // A use of an enum constant runs none of its methods.
         return member.field()
                 .filter(any -> !member.in().isEnum())
@@ -334,7 +358,8 @@ final class JobTables {
     /** Of an entity's possible tables, the survey has declared the likely one. */
     private String table(Entity entity) {
         TableName table = entity.rows().stream()
-                .filter(each -> orm.declarations().fenced(each).isPresent())
+                .filter(each -> orm.declarations().fenced(each).isPresent()
+                        || orm.declarations().claim(each).isPresent())
                 .findFirst()
                 .orElse(TableName.of(Names.snakeCase(entity.name())));
         table.schema().ifPresent(any -> qualified.putIfAbsent(table.name(), table));

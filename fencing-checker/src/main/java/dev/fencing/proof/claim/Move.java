@@ -101,6 +101,15 @@ public final class Move {
         return RowState.all(table).stream().filter(condition).allMatch(RowState::ownEpoch);
     }
 
+    /** Whether it finds a held job only if its lease no longer runs. */
+    public boolean reaps() {
+        List<RowState> found = RowState.all(table).stream()
+                .filter(condition)
+                .filter(row -> !row.hasFreeStatus(table))
+                .toList();
+        return !found.isEmpty() && found.stream().noneMatch(row -> row.lease() == RowState.Lease.RUNNING);
+    }
+
     public boolean renews() {
         return effect.lease().equals(Optional.of(RowState.Lease.RUNNING));
     }

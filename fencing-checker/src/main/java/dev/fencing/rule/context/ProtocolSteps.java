@@ -58,17 +58,17 @@ public final class ProtocolSteps {
                     .toList();
             from = waiting.isEmpty() ? List.of(JobStep.FREE) : waiting;
         }
-        String role = switch (first.role()) {
-            case CLAIM -> "claim";
-            case HOLDER -> "worker";
-            case CHECK -> "check";
-            case OTHER, OVERRULE, PURGE, UNFENCED -> "other";
+        JobStep.Actor actor = switch (first.role()) {
+            case CLAIM -> JobStep.Actor.CLAIM;
+            case HOLDER, CHECK -> first.reaps() ? JobStep.Actor.REAPER : JobStep.Actor.WORKER;
+            case OTHER, OVERRULE, PURGE, UNFENCED -> first.reaps() ? JobStep.Actor.REAPER : JobStep.Actor.OTHER;
         };
         return new JobStep(
                 table.name().toString(),
                 at.path(),
                 at.line(),
-                role,
+                "",
+                actor,
                 from,
                 moves.stream()
                         .flatMap(move -> after(move, table, held))

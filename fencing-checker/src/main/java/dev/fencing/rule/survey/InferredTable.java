@@ -1,8 +1,8 @@
 package dev.fencing.rule.survey;
 
+import dev.fencing.rule.JobStep;
 import dev.fencing.table.ClaimTable;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -45,8 +45,8 @@ public record InferredTable(
             return compareTo(CLAIM) > 0 && compareTo(WORKER) <= 0;
         }
 
-        public String label() {
-            return (isOfWorker() ? WORKER : this).name().toLowerCase(Locale.ROOT);
+        public JobStep.Actor actor() {
+            return isOfWorker() ? JobStep.Actor.WORKER : JobStep.Actor.valueOf(name());
         }
     }
 

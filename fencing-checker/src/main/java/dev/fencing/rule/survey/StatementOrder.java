@@ -20,5 +20,31 @@ public interface StatementOrder {
 
     boolean isOfRequest(SurveyedStatement statement);
 
+    /** Whether a request or a declared non-job writer reaches a statement, and no job does. */
+    boolean isOnlyOfRequests(SurveyedStatement statement);
+
     boolean isCalled(SurveyedStatement statement);
+
+    /**
+     * Says who runs a change that is no claim, from its callers alone.
+     *
+     * @param reaping the queries that choose held jobs by their age
+     */
+    default InferredTable.Role roleOf(
+            SurveyedStatement write, List<SurveyedStatement> claims, List<SurveyedStatement> reaping) {
+        if (follows(write, claims, reaping)) {
+            return InferredTable.Role.WORKER;
+        } else if (follows(write, reaping, claims)) {
+            return InferredTable.Role.REAPER;
+        }
+        return roleOutsideJobs(write);
+    }
+
+    /** The same for a statement of neither a worker nor a reaper. */
+    default InferredTable.Role roleOutsideJobs(SurveyedStatement write) {
+        if (write.source().path().endsWith(".sql")) {
+            return InferredTable.Role.SCRIPT;
+        }
+        return isOnlyOfRequests(write) ? InferredTable.Role.REQUEST : InferredTable.Role.OTHER;
+    }
 }

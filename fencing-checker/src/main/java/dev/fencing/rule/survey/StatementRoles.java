@@ -87,7 +87,7 @@ final class StatementRoles {
                 || (write.tests(best.lease(), ColumnTest.Kind.LESS) && !renews(write))
                 || !write.mayFind(best.status(), declared.claimedStatuses())) {
             return false;
-        } else if (order.follows(write, claims, reaping)) {
+        } else if (order.roleOf(write, claims, reaping) == Role.WORKER) {
             // A statement without any key, such as a purge, is not about the worker's own job.
             return write.isOfEntity()
                     || comparesClaim(write)
@@ -179,10 +179,8 @@ final class StatementRoles {
             return Role.ENQUEUE;
         } else if (isReaper(write) && write.mayFind(best.status(), declared.claimedStatuses())) {
             return Role.REAPER;
-        } else if (write.source().path().endsWith(".sql")) {
-            return Role.SCRIPT;
         }
-        return order.isOfRequest(write) && order.jobs(write).isEmpty() ? Role.REQUEST : Role.OTHER;
+        return order.roleOutsideJobs(write);
     }
 
     private InferredTable.Step step(SurveyedStatement write, Role role) {

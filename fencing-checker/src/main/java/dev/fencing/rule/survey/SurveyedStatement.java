@@ -135,7 +135,7 @@ public final class SurveyedStatement {
         return kind == Kind.ENTITY_CHANGE || kind == Kind.VERSIONED_CHANGE;
     }
 
-    boolean testsAge(String column) {
+    public boolean testsAge(String column) {
         return tests(column, ColumnTest.Kind.LESS, ColumnTest.Kind.ORDERED);
     }
 

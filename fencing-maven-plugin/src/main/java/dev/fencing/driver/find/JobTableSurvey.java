@@ -172,8 +172,8 @@ public final class JobTableSurvey {
                 .map(Fault::rule)
                 .collect(Collectors.toSet());
         return new SurveyedJobTable.Judged(
-                new JobStep(name, source.path(), line, step.role().label(), step.from(), step.to()),
-                source.method(),
+                new JobStep(
+                        name, source.path(), line, source.method(), step.role().actor(), step.from(), step.to()),
                 source.text(),
                 verdict(step.role(), rules));
     }

@@ -19,7 +19,6 @@ import dev.fencing.rule.JobStep;
 import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.ProtocolSteps;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.schema.Schema;
@@ -128,12 +127,13 @@ public final class ProgramCheck {
         return found;
     }
 
-    /** Returns the statements of the claim tables that the last run has seen in a module. */
-    public List<JobStep> steps(LoadedModule module) {
-        return last.stream()
-                .flatMap(protocols ->
-                        declarations.claims().stream().flatMap(table -> ProtocolSteps.of(protocols, table).stream()))
-                .filter(step -> module.inputs().texts().containsKey(step.path()))
+    /** Returns the statements of the claim tables that the last run has seen. */
+    public List<JobStep> steps(Map<LoadedModule, Found> found) {
+        DrawnSteps steps = new DrawnSteps(last.orElseThrow(), new ProtocolView(program, group), found);
+        return declarations.claims().stream()
+                .map(steps::of)
+                .filter(each -> !each.steps().isEmpty())
+                .flatMap(each -> sources.named(each).stream())
                 .toList();
     }
 
