@@ -6,12 +6,14 @@ import dev.fencing.driver.SurveyRun;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +38,13 @@ final class SurveyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (input.paths.isEmpty()) {
-            input.paths = mainFolders();
+            input.paths = mainFolders(folder);
+        } else {
+            List<String> read = new ArrayList<>();
+            for (String name : input.paths) {
+                read.addAll(withoutTests(name));
+            }
+            input.paths = read;
         }
         SurveyRun.publish(
                 List.of(ModuleConfig.alone(input.config(folder))),
@@ -46,16 +54,49 @@ final class SurveyCommand implements Callable<Integer> {
         return Main.CLEAN;
     }
 
-    private List<String> mainFolders() throws IOException {
+    /** Replaces a project's folder with its parts, because a test's helper would be taken for a claim or a writer. */
+    private List<String> withoutTests(String name) throws IOException {
+        Path path = Locations.resolved("path", name, folder);
+        if (name.isBlank() || !Files.isDirectory(path)) {
+            return List.of(name);
+        } else if (path.endsWith("src") && Files.isDirectory(path.resolve("main"))) {
+            return List.of(path.resolve("main").toString());
+        } else if (mainFolders(path).stream()
+                .noneMatch(main -> Files.isDirectory(Path.of(main).resolveSibling("test")))) {
+            return List.of(name);
+        }
+        List<String> parts = new ArrayList<>();
+        try (Stream<Path> children = Files.list(path)) {
+            for (Path child : children.sorted().toList()) {
+                if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)
+                        ? !isOfTool(child)
+                        : child.toString().endsWith(".sql")) {
+                    parts.addAll(withoutTests(child.toString()));
+                }
+            }
+        }
+        return parts;
+    }
+
+    private static boolean isOfTool(Path directory) {
+        return String.valueOf(directory.getFileName()).matches("target|build|node_modules|\\..*");
+    }
+
+    private static List<String> mainFolders(Path folder) throws IOException {
         List<String> found = new ArrayList<>();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
+                // What cannot be read is reported when the inputs are loaded.
+                return FileVisitResult.CONTINUE;
+            }
+
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 if (Files.isDirectory(directory.resolve("src/main"))) {
                     found.add(directory.resolve("src/main").toString());
                 }
-                boolean hasNoModule =
-                        String.valueOf(directory.getFileName()).matches("src|target|build|node_modules|\\..*");
+                boolean hasNoModule = directory.endsWith("src") || isOfTool(directory);
                 return hasNoModule && !directory.equals(folder)
                         ? FileVisitResult.SKIP_SUBTREE
                         : FileVisitResult.CONTINUE;

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * A table that the survey takes for one of jobs or locks.
  *
  * @param claims the methods that claim its rows
+ * @param counting the claims that can return no more than a count
  * @param workers the jobs that claim its rows, or work on a claimed one, each with the worst verdict on its statements
  * @param testCalls the calls that give a takeover test its worker and reaper
  */
@@ -24,6 +25,7 @@ public record SurveyedJobTable(
         Token token,
         InferredTable.Takeover takeover,
         List<String> claims,
+        List<String> counting,
         List<Judged> statements,
         Map<String, Verdict> workers,
         String testCalls) {
@@ -92,7 +94,15 @@ public record SurveyedJobTable(
 
     public static SurveyedJobTable declared(ClaimTable table, Map<String, Verdict> workers, String testCalls) {
         return new SurveyedJobTable(
-                table, true, Token.PRESENT, InferredTable.Takeover.BY_AGE, List.of(), List.of(), workers, testCalls);
+                table,
+                true,
+                Token.PRESENT,
+                InferredTable.Takeover.BY_AGE,
+                List.of(),
+                List.of(),
+                List.of(),
+                workers,
+                testCalls);
     }
 
     public boolean hasToken() {
@@ -153,10 +163,22 @@ public record SurveyedJobTable(
         if (token == Token.IN_HOLDER) {
             lines.add("make a ticket in each claim, which needs no migration: store UUID.randomUUID().toString() in "
                     + epoch + ", instead of the holder's name");
+            lines.add("bind that ticket instead of the name wherever " + epoch + " is compared, as in a heartbeat");
         } else if (token == Token.IN_NEW_COLUMN) {
             lines.add("add the column: ALTER TABLE " + table.name() + " ADD COLUMN " + epoch
                     + " BIGINT NOT NULL DEFAULT 0");
             lines.add("raise it in each claim: SET " + epoch + " = " + epoch + " + 1");
+        }
+        // Code that already has a token has its own way to read it.
+        List<String> wrapped = claims.stream()
+                .filter(each -> !hasToken() && counting.contains(each))
+                .toList();
+        List<String> marked =
+                claims.stream().filter(each -> !wrapped.contains(each)).toList();
+        if (!wrapped.isEmpty()) {
+            lines.add(
+                    "wrap " + Counted.list(wrapped, limit)
+                            + " in a @Transactional @ClaimStatement method of a bean, which tests the update count, reads the job again by its key, and returns it");
         }
         if (!hasToken()) {
             lines.add(
@@ -164,12 +186,16 @@ public record SurveyedJobTable(
         }
         lines.add("declare: " + declaration());
         lines.add("put that on the table's entity, or on any other class");
+        if (!table.hasStatus()) {
+            lines.add(
+                    "Its statusColumn is \"-\" because the claim stores no fixed status: a job is held while its lease runs.");
+        }
         if (table.declaredKey().isEmpty()) {
             lines.add("Its primary key is unknown. Add all of its columns as keyColumns, unless it is id.");
         }
-        if (!claims.isEmpty()) {
-            lines.add("put @ClaimStatement on: " + Counted.list(claims, limit));
-        } else {
+        if (!marked.isEmpty()) {
+            lines.add("put @ClaimStatement on: " + Counted.list(marked, limit));
+        } else if (claims.isEmpty()) {
             lines.add("put @ClaimStatement on the method that runs the claim");
         }
         return lines;

@@ -32,12 +32,21 @@ record ClaimingMethods(CallGraph graph, CallOrder order) {
         // any caller may be one.
         return table.statements(InferredTable.Role.CLAIM::equals).stream()
                 .flatMap(claim -> declaring(claim)
-                        .flatMap(own ->
-                                workers.isEmpty() || claim.source().text().matches("(?is).*\\bRETURNING\\b.*")
-                                        ? Stream.of(own)
-                                        : returningClaim(own, workers).stream()))
+                        .flatMap(own -> workers.isEmpty() || returnsRows(claim)
+                                ? Stream.of(own)
+                                : returningClaim(own, workers).stream()))
                 .map(PathMessages::name)
                 .distinct()
+                .toList();
+    }
+
+    /** Returns the claims of mappers and repositories that can return no more than a count. */
+    List<String> counting(InferredTable table) {
+        return table.statements(InferredTable.Role.CLAIM::equals).stream()
+                .filter(claim -> !returnsRows(claim))
+                .flatMap(this::declaring)
+                .filter(each -> !each.hasBody() && EpochTypes.returnsAtMostCount(each))
+                .map(PathMessages::name)
                 .toList();
     }
 
@@ -73,5 +82,9 @@ record ClaimingMethods(CallGraph graph, CallOrder order) {
                 && graph.body(member).syntax().calls().stream()
                         .allMatch(call ->
                                 Names.simple(graph.body(member).owner(call)).equals("String"));
+    }
+
+    private static boolean returnsRows(SurveyedStatement claim) {
+        return claim.source().text().matches("(?is).*\\bRETURNING\\b.*");
     }
 }

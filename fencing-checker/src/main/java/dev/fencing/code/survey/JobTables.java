@@ -100,6 +100,7 @@ final class JobTables {
                 fitting.get(0).add(claim);
             }
         }
+        ClaimingMethods claims = new ClaimingMethods(graph, order);
         List<JobTableSearch.Table> found = new ArrayList<>();
         statements.forEach((table, own) -> {
             TableName name = qualified.getOrDefault(table, TableName.of(table));
@@ -108,7 +109,7 @@ final class JobTables {
                             new TableStatements(own, order),
                             () -> names.keys(table, search.keys().apply(name)))
                     .ifPresent(each -> found.add(new JobTableSearch.Table(
-                            each, new ClaimingMethods(graph, order).of(each), new TakeoverCalls(order).of(each))));
+                            each, claims.of(each), claims.counting(each), new TakeoverCalls(order).of(each))));
         });
         return new JobTableSearch.Result(found, unnamed);
     }

@@ -18,9 +18,10 @@ public record JobTableSearch(
     /**
      * A job table, with the methods that probably need {@code @ClaimStatement}.
      *
+     * @param counting the claims that can return no more than a count
      * @param testCalls the calls that give a takeover test its worker and reaper
      */
-    public record Table(InferredTable inferred, List<String> claimMethods, String testCalls) {}
+    public record Table(InferredTable inferred, List<String> claimMethods, List<String> counting, String testCalls) {}
 
     /** The job tables, and the likely claims of tables whose names are computed. */
     public record Result(List<Table> tables, List<SurveyedStatement> computed) {}

@@ -123,6 +123,7 @@ public final class JobTableSurvey {
                     token,
                     table.takeover(),
                     each.claimMethods(),
+                    each.counting(),
                     table.steps().stream()
                             .map(step -> judged(table, step, faults))
                             .toList(),
