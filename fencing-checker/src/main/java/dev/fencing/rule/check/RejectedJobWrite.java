@@ -69,17 +69,14 @@ record RejectedJobWrite(
         Diagnostic plain =
                 ClaimMessages.claim(protocol.table(), declared.write(), reason, nextEpoch, declared.wording());
         return orOwnColumn(
-                endsClaim()
-                        ? asEnd(plain)
-                        : corrected(plain, true, Optional.empty()).fixedBy(FixKind.CLAIM));
+                endsClaim() && hasOneText() ? asEnd(plain) : corrected(plain, true, Optional.empty()).fixedBy(endsClaim() ? FixKind.END_CLAIM : FixKind.CLAIM));
     }
 
     /**
      * A statement that binds any status, or tests none, might claim. Beside the real claim method, that is unlikely.
      */
     private boolean endsClaim() {
-        return hasOneText()
-                && origin instanceof SqlOrigin.Code code
+        return hasCallers() && origin instanceof SqlOrigin.Code code
                 && code.java().moduleHasClaims()
                 && !setting.inClaimMethod()
                 && (ClaimWrites.bindsStatus(target, declared.write())
@@ -113,10 +110,7 @@ record RejectedJobWrite(
                 ? Optional.of(protocol.heldTest())
                 : protocol.missingTest(moves);
         Diagnostic fixed = corrected(plain, false, statusTest);
-        if (!origin.canReplaceStatement()) {
-            fixed = ClaimMessages.orUnclaimed(table, write, fixed, wording);
-        }
-        if (!hasCallers()) {
+        if (!hasCallers()) { fixed = origin.canReplaceStatement() ? fixed : ClaimMessages.orUnclaimed(table, write, fixed, wording);
             return mayBeRequest
                     ? ClaimMessages.orNonJobWriter(table, fixed)
                     : ClaimMessages.orCancellation(table, write, fixed, wording);
@@ -134,7 +128,7 @@ record RejectedJobWrite(
                                     write,
                                     wording));
         }
-        return mayBeRequest ? both : ClaimMessages.orCancellation(table, write, both, wording);
+        return ClaimMessages.orUnclaimed(table, write, mayBeRequest ? both : ClaimMessages.orCancellation(table, write, both, wording), wording);
     }
 
     /** An upsert that enqueues has no epoch, and a condition on it would drop the request for a job that is held. */
@@ -206,8 +200,7 @@ record RejectedJobWrite(
         }
         return orOperator(
                         plain.withAdvice(
-                                Advice.of(
-                                        "It is for other jobs than the worker's own. Run it from a scheduled method that claims nothing.")),
+                                Advice.of("Run it from a scheduled method that claims nothing. Annotate its own method with ").append(ofOperator(mayBeRequest))),
                         mayBeRequest)
                 .fixedBy(FixKind.DECLARE_WRITER);
     }
@@ -226,14 +219,10 @@ record RejectedJobWrite(
                 + origin.placeholder() + (target.hasStatus() ? " AND " + protocol.heldTest() : ""));
     }
 
-    private Diagnostic orOperator(Diagnostic ofWorker, boolean annotationIsEnough) {
-        return CallerFixes.offered(
-                ofWorker,
-                protocol.table(),
-                Optional.of(ClaimMessages.ending(protocol.table(), nextEpoch, declared.wording()))
-                        .filter(any -> !annotationIsEnough && !(declared.write() instanceof Write.Delete)),
-                declared.wording());
-    }
+private Diagnostic orOperator(Diagnostic ofWorker, boolean annotationIsEnough) { return CallerFixes.offered(ofWorker, ofOperator(annotationIsEnough)); }
+
+private Advice ofOperator(boolean annotationIsEnough) { Wording wording = declared.wording();
+return Advice.of("").appendCode(language -> language.nonJobWriter(wording.table(protocol.table().name()), false)).append(annotationIsEnough || declared.write() instanceof Write.Delete ? "." : ", and also set " + ClaimMessages.ending(protocol.table(), nextEpoch, wording) + ", which stops a running worker."); }
 
     private boolean hasCallers() {
         return origin instanceof SqlOrigin.Code

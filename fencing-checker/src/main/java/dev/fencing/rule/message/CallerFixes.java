@@ -41,18 +41,8 @@ public record CallerFixes(String ofWorker, String ofOperator, Optional<String> o
                 });
     }
 
-    /**
-     * Adds the fix for an operator.
-     *
-     * @param ending the assignment that ends a claim, unless the annotation is enough
-     */
-    public static Diagnostic offered(Diagnostic ofWorker, ClaimTable table, Optional<String> ending, Wording wording) {
-        Advice other = Advice.of(WITHOUT_WORKER)
-                .appendCode(language -> language.nonJobWriter(wording.table(table.name()), false))
-                .append(ending.map(assignment -> ", and also set " + assignment + ", which stops a running worker.")
-                        .orElse("."));
-        return ofWorker.withAlternative(other).fixedBy(FixKind.DEPENDS_ON_CALLER);
-    }
+/** Adds the fix for an operator, which begins with its annotation. */
+public static Diagnostic offered(Diagnostic ofWorker, Advice ofOperator) { return ofWorker.withAlternative(Advice.of(WITHOUT_WORKER).append(ofOperator)).fixedBy(FixKind.DEPENDS_ON_CALLER); }
 
     /** Adds the fix for a reaper, if the statement may be one. */
     public static Diagnostic orReaper(Diagnostic usual, ClaimTable table, Write write, Wording wording) {

@@ -131,7 +131,7 @@ public final class ClaimMessages {
             return " An owner's name is the same for each of its claims.";
         }
         return ClaimWrites.mentionsAttempts(clauses)
-                ? " An attempt counter that can decrease cannot order claims."
+                ? " An attempt counter cannot order claims unless it is the declared epoch."
                 : "";
     }
 
@@ -272,7 +272,7 @@ public final class ClaimMessages {
                 ? general
                 : general.withAdvice(Advice.of(
                                 "Bind the " + (table.hasTicket() ? "ticket" : "epoch")
-                                        + " that the @ClaimStatement method has returned, and pass it here in a parameter with @FencingEpoch. If it finds no row, let no other write for this job commit.")
+                                        + " that the @ClaimStatement method has returned, and pass it here in a parameter with @FencingEpoch.")
                         .as(FixKind.TAKE_EPOCH));
     }
 

@@ -49,11 +49,9 @@ public final class ClaimWrites {
                 && (cancels(write) || condition.stream().anyMatch(part -> testsExpiry(table, part)));
     }
 
-    /** Whether an update sets only the lease, of the jobs that have a worker's name. */
+    /** Whether an update extends the lease, and keeps the status, of the jobs that have a worker's name. */
     public static boolean renewsByOwner(ClaimTable table, Write write) {
-        return write instanceof Write.Update update
-                && mentionsOwner(Condition.partsOf(write))
-                && update.assignments().stream().allMatch(each -> each.column().equals(table.leaseColumn()));
+        return mentionsOwner(Condition.partsOf(write)) && assignedValues(write, table.leaseColumn()).anyMatch(value -> !value.hasAny("NULL")) && assignedValues(write, table.statusColumn()).findAny().isEmpty();
     }
 
     /** Whether its condition leaves out a column of the declared key. */

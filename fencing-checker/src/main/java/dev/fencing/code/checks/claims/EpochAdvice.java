@@ -124,7 +124,7 @@ public final class EpochAdvice {
         return facts.marks(facts.valuesAt(finding, member))
                 .map(marks -> finding.advising("If that is the claim's epoch, " + marks)
                         .fixedBy(FixKind.MARK_EPOCH))
-                .orElseGet(() -> withReturnedEpoch(finding));
+                .orElseGet(() -> withReturnedEpoch(jobs.isEmpty() ? finding : finding.advising(finding.remedy().orElse("") + " " + facts.afterRejection(finding, member))));
     }
 
     /**
@@ -194,14 +194,15 @@ public final class EpochAdvice {
     private Finding forCallers(Finding finding, Member member) {
         Optional<ClaimTable> table = claimTable(finding);
         if (table.isPresent()
-                && finding.fixKind() == FixKind.CLAIM
-                && graph.module().hasClaims()
+                && Set.of(FixKind.CLAIM, FixKind.END_CLAIM).contains(finding.fixKind()) && graph.module().hasClaims()
                 && facts.isOfOperator(member)) {
             return finding.saying(
                     finding.message(),
                     ClaimMessages.withoutGrant(table.get(), Wording.PLAIN).text(PathMessages.language(member)));
         }
-        Optional<CallerFixes> both = CallerFixes.of(finding);
+        if (table.isPresent() && finding.fixKind() == FixKind.END_CLAIM) {
+return finding.advising("If it is no claim, let its condition always require the held status and the claim's " + table.get().epochColumn() + ". Give code without a claim a statement of its own, with a constant status."); }
+Optional<CallerFixes> both = CallerFixes.of(finding);
         if (both.isEmpty()) {
             return finding;
         } else if (!facts.isOfWorker(member)) {
@@ -217,7 +218,7 @@ public final class EpochAdvice {
                         ? "Bind the claim's " + value + ". "
                         : "Pass the claim's " + value + " to " + PathMessages.name(member)
                                 + ", in a parameter with @FencingEpoch. ")
-                + "If it changes no row, let no other write for this job commit."
+                + facts.afterRejection(finding, member)
                 + (Initiators.of(graph).of(member).contains(Initiators.Kind.REQUEST)
                         ? "\n-- Web requests run it too, and have no claim. Give them a copy, in a method with "
                                 + both.get().ofOperator()

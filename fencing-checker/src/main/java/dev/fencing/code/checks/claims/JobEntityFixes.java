@@ -1,5 +1,7 @@
 package dev.fencing.code.checks.claims;
 
+import java.util.Locale;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
@@ -46,6 +48,8 @@ record JobEntityFixes(
 
     static final String DIRTY_CHECK = "DIRTY CHECK";
 
+private static final String UNCAUGHT = "Move the database calls that follow the lock, such as save, out of the try block.";
+
     /** Reports a write that selects its row by the key alone. */
     Finding ofUnchecked() {
         return finding(
@@ -64,8 +68,9 @@ record JobEntityFixes(
         if (enqueuing.isPresent()) {
             return finding(message, enqueuing.get(), FixKind.OTHER);
         } else if (gap.asksForLock()) {
-            return ofUnlocked(message, gap);
-        }
+            // No lock can be put on the query inside deleteById or deleteAll.
+return ManagedEntities.deletes(write) && arguments().noneMatch(this::isJob) ? ofUnchecked() : ofUnlocked(message, gap);
+} else if (gap.equals(Gap.LOCK_LOST)) { return finding(message, facts.catchesInLoop(member()) ? UNCAUGHT : "Lock and change the job in a new transaction.", FixKind.OTHER); }
         return finding(message, gap.lowersEpoch() && !claims() ? ownColumn() : gap.fix(), FixKind.OTHER);
     }
 
@@ -113,7 +118,7 @@ record JobEntityFixes(
         } else if (!kind.dependsOnCaller() && (kind != FixKind.CLAIM || !facts.isOfWorker(member()))) {
             return statement.remedy().orElse("");
         }
-        return facts.withoutClaim(statement, member())
+        return facts.withoutClaim(statement, member()).or(() -> CallerFixes.of(statement).map(CallerFixes::ofWorker).or(statement::remedy).filter(any -> kind != FixKind.DEPENDS_ON_CALLER && sweeps()))
                 .or(this::comparison)
                 .orElseGet(() -> "The test in "
                         + PathMessages.name(facts.comparing(member()).orElse(member()))
@@ -123,16 +128,10 @@ record JobEntityFixes(
 
     private Finding ofUnlocked(String message, Gap gap) {
         Optional<Member> finder = ownFinder();
-        List<String> rest = Stream.concat(
-                        Stream.of("Do that in a @Transactional method.")
+        List<String> rest = Stream.of(
+                        Stream.of("Do that in a @Transactional method that another bean calls.")
                                 .filter(any -> !facts.mayBeInTransaction(member())),
-                        (claims()
-                                        ? Optional.of(newEpoch()).filter(any -> !changesEpoch())
-                                        : facts.isOfOperator(member())
-                                                ? annotation()
-                                                : comparison().filter(any -> !facts.isOfReaper(member())))
-                                .stream())
-                .toList();
+                        Stream.of(UNCAUGHT).filter(any -> facts.catchesInLoop(member())), besidesLock().stream()).flatMap(each -> each).toList();
         Finding found = finding(
                 message,
                 Stream.concat(Stream.of(finder.map(JobEntityFixes::lock).orElse(gap.fix())), rest.stream())
@@ -146,6 +145,30 @@ record JobEntityFixes(
                 .needing(shared.stream().filter(any -> rest.isEmpty())));
     }
 
+/** Returns the step that the next check would ask for, once the job is locked. */
+private Optional<String> besidesLock() {
+if (claims()) { return Optional.of(newEpoch()).filter(any -> !changesEpoch());
+} else if (facts.isOfOperator(member())) { return annotation();
+} else if (!sweeps()) { return comparison().filter(any -> !facts.isOfReaper(member()));
+} else if (table.hasStatus() && !assigns(table.statusColumn())) {
+return Optional.of("If it only renews the leases of this process, also " + ClaimMessages.allowance(table, Wording.PLAIN).text(PathMessages.language(member()))).filter(any -> assigns(table.leaseColumn())); }
+return Optional.of("If it also ends jobs whose lease still runs, " + ending() + ", and annotate this method with " + nonJobWriter() + "." + (facts.isOfWorker(member()) ? " Then call it only from a timer that claims nothing." : "")).filter(any -> ownFinder().filter(this::mentionsLease).isEmpty()); }
+
+/** Whether the method has no claim, and loads a list of jobs by their state. */
+private boolean sweeps() { TypedBody body = graph().body(member());
+return !facts.hasEpoch(member()) && Links.of(graph()).from(member()).stream().anyMatch(link -> isJob(link.call()) && body.type(link.call()).isContainer() && !Names.simple(body.type(link.call()).name()).equals("Optional")); }
+
+private boolean mentionsLease(Member finder) { String query = finder.in().file().written(finder.method().span()).toLowerCase(Locale.ROOT);
+return table.hasLease() && (query.contains(table.leaseColumn()) || query.contains(attribute(table.leaseColumn()).toLowerCase(Locale.ROOT))); }
+
+
+private boolean isJob(Expression value) { return mapped.filter(entity -> graph().body(member()).type(value).content().name().equals(entity.className())).isPresent(); }
+
+private String ending() { return table.hasTicket() ? "set " + epoch() + " to null" : "add 1 to " + epoch(); }
+
+private Stream<Expression> arguments() { return graph().body(member()).syntax().calls().stream().filter(call -> write.equals(call.name() + "()") && call.span().end() == at.span().end()).flatMap(call -> call.arguments().stream()); }
+
+
     /**
      * Returns the query that loads the job, if all its callers change jobs in a transaction. A lock would break any
      * other caller.
@@ -153,12 +176,7 @@ record JobEntityFixes(
     private Optional<Member> ownFinder() {
         Links links = Links.of(graph());
         List<Member> finders = links.from(member()).stream()
-                .filter(link -> mapped.filter(entity -> graph().body(member())
-                                .type(link.call())
-                                .content()
-                                .name()
-                                .equals(entity.className()))
-                        .isPresent())
+                .filter(link -> isJob(link.call()))
                 .map(Links.Link::callee)
                 .distinct()
                 .toList();
@@ -213,10 +231,7 @@ record JobEntityFixes(
                 ? Optional.empty()
                 : Optional.of(facts.annotate(member()) + nonJobWriter() + "."
                         + (assigns(table.statusColumn()) && !changesEpoch()
-                                ? " To stop a running worker, also "
-                                        + (table.hasTicket()
-                                                ? "set " + epoch() + " to null."
-                                                : "add 1 to " + epoch() + ".")
+                                ? " To stop a running worker, also " + ending() + "."
                                 : ""));
     }
 
@@ -231,10 +246,7 @@ record JobEntityFixes(
     /** Returns the fix for saving an object that no query has loaded. */
     private Optional<String> enqueuing() {
         TypedBody body = graph().body(member());
-        List<Expression> saved = body.syntax().calls().stream()
-                .filter(call -> write.equals(call.name() + "()")
-                        && call.span().end() == at.span().end())
-                .flatMap(call -> call.arguments().stream())
+        List<Expression> saved = arguments()
                 .flatMap(each -> body.syntax().sources().ends(each).stream())
                 .toList();
         boolean isNew = !saved.isEmpty()

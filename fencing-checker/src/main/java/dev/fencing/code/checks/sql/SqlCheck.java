@@ -1,5 +1,7 @@
 package dev.fencing.code.checks.sql;
 
+import dev.fencing.rule.message.CallerFixes;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.entities.JobFence;
 import dev.fencing.code.checks.entities.SaveCheck;
@@ -290,7 +292,9 @@ public record SqlCheck(
     /** Rewords the fix in the API of the query builder. */
     private Finding withBuilderFix(
             Finding finding, SqlUse use, String statement, EnclosingMember place, Optional<SqlUse.Bound> wrongValue) {
-        Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
+Optional<ClaimTable> jobs = finding.table().map(Names::table).flatMap(declarations::claim);
+if (jobs.isPresent()) { return CallerFixes.inWords(finding, jobs.get()); }
+Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
         if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
             return finding;
         }
