@@ -35,6 +35,8 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
         LOCK,
         /** A comparison in Java stops every stale worker. */
         COMPARISON,
+/** The marks that a fix names are present. */
+MARKS,
         /** A method may change a job's entity. One fix mends all its changes. */
         CHANGES,
         /** A method checks the claim. */
@@ -53,7 +55,7 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
         }
     }
 
-    /** @param subject the name of the table, method or file */
+    /** @param subject the name of the table, method or file, or the fix */
     public record Prerequisite(Kind kind, String subject) {}
 
     /** Returns what the Java analysis has found, or else what the SQL alone shows. */
@@ -87,4 +89,8 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
     public Causality needing(Stream<Prerequisite> more) {
         return new Causality(breaks, Stream.concat(needs.stream(), more).toList());
     }
+
+/** Adds what several findings lack alike. The first of them then stands for the others. */
+public Causality sharing(List<Prerequisite> common) { return breaking(common.stream()).needing(common.stream()); }
+
 }

@@ -37,7 +37,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                                 .filter(each -> !each.hasBody()))));
     }
 
-    Finding addTo(Finding finding, Member member) {
+    Causality of(Finding finding, Member member) {
         Causality own = Causality.of(finding);
         Causality all = switch (finding.rule()) {
             case UnfencedClaim, UnfencedAcknowledgement -> ofJobWrite(finding, member, own);
@@ -46,8 +46,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
             case FencedResultIgnored -> own.breaking(about(Causality.Kind.TEST, Stream.of(member)));
             default -> own;
         };
-        return finding.depending(
-                all.equals(Causality.NONE) ? all : all.breaking(Stream.of(Causality.Kind.PROOFS.of(finding.path()))));
+        return all.equals(Causality.NONE) ? all : all.breaking(Stream.of(Causality.Kind.PROOFS.of(finding.path())));
     }
 
     static Stream<Causality.Prerequisite> about(Causality.Kind kind, Stream<Member> methods) {

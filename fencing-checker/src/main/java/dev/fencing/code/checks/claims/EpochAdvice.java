@@ -73,11 +73,9 @@ public final class EpochAdvice {
                 finding.rule() != Rule.UnfencedWrite && !finding.causality().equals(Causality.NONE)
                         ? finding
                         : fitted(finding, member);
-        return declarations.claims().isEmpty()
-                ? fitted
-                : fitted.depending(new CausalLinks(facts, declarations)
-                        .addTo(finding, member)
-                        .causality());
+        if (declarations.claims().isEmpty()) { return fitted; }
+Optional<String> marks = fitted.remedy().filter(any -> fitted.fixKind() == FixKind.MARK_EPOCH && claimTable(fitted).isPresent() && !transactions.claims(member));
+return fitted.depending(new CausalLinks(facts, declarations).of(finding, member).sharing(marks.map(Causality.Kind.MARKS::of).stream().toList()));
     }
 
     private Finding fitted(Finding finding, Member member) {

@@ -91,7 +91,7 @@ return ManagedEntities.deletes(write) && arguments().noneMatch(this::isJob) ? of
                         Causality.Kind.COMPARISON,
                         facts.comparing(member()).filter(any -> kind == FixKind.DEPENDS_ON_CALLER).stream())
                 .toList();
-        return found.depending(found.causality().breaking(shared.stream()).needing(shared.stream()));
+        return found.depending(found.causality().sharing(shared));
     }
 
     /** Reports a delete that would be correct if the worker were. */
