@@ -35,8 +35,8 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
         LOCK,
         /** A comparison in Java stops every stale worker. */
         COMPARISON,
-/** The marks that a fix names are present. */
-MARKS,
+        /** The marks that a fix names are present. */
+        MARKS,
         /** A method may change a job's entity. One fix mends all its changes. */
         CHANGES,
         /** A method checks the claim. */
@@ -90,7 +90,8 @@ MARKS,
         return new Causality(breaks, Stream.concat(needs.stream(), more).toList());
     }
 
-/** Adds what several findings lack alike. The first of them then stands for the others. */
-public Causality sharing(List<Prerequisite> common) { return breaking(common.stream()).needing(common.stream()); }
-
+    /** Adds what several findings lack alike. The first of them then stands for the others. */
+    public Causality sharing(List<Prerequisite> common) {
+        return breaking(common.stream()).needing(common.stream());
+    }
 }

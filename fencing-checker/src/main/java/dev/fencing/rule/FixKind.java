@@ -25,8 +25,8 @@ public enum FixKind {
     DECLARE_STATUS,
     /** A method that claims lacks its annotation. */
     MARK_CLAIM,
-/** A dynamic statement that might claim a job is more likely meant to end one. */
-END_CLAIM,
+    /** A dynamic statement that might claim a job is more likely meant to end one. */
+    END_CLAIM,
     /** The fix names where an epoch must be marked or returned. */
     MARK_EPOCH,
     /** The code is correct once the worker's statements are. */

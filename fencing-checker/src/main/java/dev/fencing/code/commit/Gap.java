@@ -31,7 +31,7 @@ public record Gap(String problem, String fix, FixKind kind, Optional<Position> e
 
     public static final Gap OTHER_CONNECTION = new Gap(
             "it is not known to run on the connection of the transaction",
-            "Use the connection, handle or configuration that the transaction provides. In a Spring transaction, use a template, mapper or repository on the application's own DataSource.");
+            "Send it on the connection or handle that the transaction provides. With Spring, call an injected template, mapper or repository of the default DataSource, without a wrapper.");
 
     public static final Gap OTHER_JOB = new Gap(
             "the claim check that has succeeded is not known to be that of the write's own job",
@@ -109,21 +109,24 @@ public record Gap(String problem, String fix, FixKind kind, Optional<Position> e
         return ofCheck(
                 method,
                 why,
-                "Replace that check with a plain UPDATE of the job's row, by its whole key, the claim's epoch and the held status.");
+                "Replace that check with a plain UPDATE of the job's row, by its whole key, the claim's epoch and the held status.",
+                FixKind.MEND_CHECK);
     }
 
     public static Gap otherEpoch(Member method) {
         return ofCheck(
                 method,
                 "is not known to compare the epoch of one claim",
-                "Bind the epoch or ticket that the @ClaimStatement method has returned for this job.");
+                "Bind the epoch or ticket that the @ClaimStatement method has returned for this job.",
+                FixKind.TAKE_EPOCH);
     }
 
     public static Gap otherKey(Member method) {
         return ofCheck(
                 method,
                 "is not known to take its key and its epoch from the same claim",
-                "Bind both from one object that the claim has returned.");
+                "Bind both from one object that the claim has returned.",
+                FixKind.TAKE_EPOCH);
     }
 
     public static Gap returns(String code, Optional<Position> exit) {
@@ -177,12 +180,8 @@ public record Gap(String problem, String fix, FixKind kind, Optional<Position> e
         return exit.map(each -> preposition + each.describe()).orElse("");
     }
 
-    private static Gap ofCheck(Member method, String why, String fix) {
+    private static Gap ofCheck(Member method, String why, String fix, FixKind kind) {
         return new Gap(
-                "the claim check in " + name(method) + " " + why,
-                fix,
-                FixKind.MEND_CHECK,
-                Optional.empty(),
-                Optional.of(method));
+                "the claim check in " + name(method) + " " + why, fix, kind, Optional.empty(), Optional.of(method));
     }
 }

@@ -35,6 +35,11 @@ record ClaimLoops(MethodState body) {
                     own.add(variable.declaration());
                     values.add(assignment.value());
                 }));
+        // In jobs.claim().ifPresent(this::run), no variable holds the result.
+        Trees.find(iteration, Expression.Call.class)
+                .flatMap(call -> call.receiver().stream())
+                .filter(receiver -> calls(receiver, Callee::claims))
+                .forEach(values::add);
         boolean claims = Trees.find(iteration, Statement.Loop.class)
                         .flatMap(inner -> inner.over().stream())
                         .anyMatch(jobs -> calls(jobs, Callee::claims))

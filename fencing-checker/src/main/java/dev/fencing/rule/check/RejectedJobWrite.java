@@ -69,14 +69,18 @@ record RejectedJobWrite(
         Diagnostic plain =
                 ClaimMessages.claim(protocol.table(), declared.write(), reason, nextEpoch, declared.wording());
         return orOwnColumn(
-                endsClaim() && hasOneText() ? asEnd(plain) : corrected(plain, true, Optional.empty()).fixedBy(endsClaim() ? FixKind.END_CLAIM : FixKind.CLAIM));
+                endsClaim() && hasOneText()
+                        ? asEnd(plain)
+                        : corrected(plain, true, Optional.empty())
+                                .fixedBy(endsClaim() ? FixKind.END_CLAIM : FixKind.CLAIM));
     }
 
     /**
      * A statement that binds any status, or tests none, might claim. Beside the real claim method, that is unlikely.
      */
     private boolean endsClaim() {
-        return hasCallers() && origin instanceof SqlOrigin.Code code
+        return hasCallers()
+                && origin instanceof SqlOrigin.Code code
                 && code.java().moduleHasClaims()
                 && !setting.inClaimMethod()
                 && (ClaimWrites.bindsStatus(target, declared.write())
@@ -110,7 +114,8 @@ record RejectedJobWrite(
                 ? Optional.of(protocol.heldTest())
                 : protocol.missingTest(moves);
         Diagnostic fixed = corrected(plain, false, statusTest);
-        if (!hasCallers()) { fixed = origin.canReplaceStatement() ? fixed : ClaimMessages.orUnclaimed(table, write, fixed, wording);
+        if (!hasCallers()) {
+            fixed = origin.canReplaceStatement() ? fixed : ClaimMessages.orUnclaimed(table, write, fixed, wording);
             return mayBeRequest
                     ? ClaimMessages.orNonJobWriter(table, fixed)
                     : ClaimMessages.orCancellation(table, write, fixed, wording);
@@ -128,7 +133,8 @@ record RejectedJobWrite(
                                     write,
                                     wording));
         }
-        return ClaimMessages.orUnclaimed(table, write, mayBeRequest ? both : ClaimMessages.orCancellation(table, write, both, wording), wording);
+        return ClaimMessages.orUnclaimed(
+                table, write, mayBeRequest ? both : ClaimMessages.orCancellation(table, write, both, wording), wording);
     }
 
     /** An upsert that enqueues has no epoch, and a condition on it would drop the request for a job that is held. */
@@ -154,6 +160,11 @@ record RejectedJobWrite(
         Write write = declared.write();
         if (!hasCallers() || ClaimWrites.hasNoCondition(write)) {
             return Optional.empty();
+        }
+        if (ClaimWrites.comparesBesideOr(target, write)) {
+            return Optional.of(plain.withAdvice(Advice.of("Its OR makes that comparison optional. Join the key and "
+                    + declared.wording().column(target.epochColumn())
+                    + " with AND, and put any other alternatives in brackets.")));
         }
         boolean omitsKey = ClaimWrites.omitsKey(target, write);
         if (omitsKey && ClaimWrites.renewsByOwner(target, write)) {
@@ -199,8 +210,9 @@ record RejectedJobWrite(
                     .fixedBy(FixKind.SELECT_JOBS);
         }
         return orOperator(
-                        plain.withAdvice(
-                                Advice.of("Run it from a scheduled method that claims nothing. Annotate its own method with ").append(ofOperator(mayBeRequest))),
+                        plain.withAdvice(Advice.of(
+                                        "Run it from a scheduled method that claims nothing. Annotate its own method with ")
+                                .append(ofOperator(mayBeRequest))),
                         mayBeRequest)
                 .fixedBy(FixKind.DECLARE_WRITER);
     }
@@ -219,10 +231,21 @@ record RejectedJobWrite(
                 + origin.placeholder() + (target.hasStatus() ? " AND " + protocol.heldTest() : ""));
     }
 
-private Diagnostic orOperator(Diagnostic ofWorker, boolean annotationIsEnough) { return CallerFixes.offered(ofWorker, ofOperator(annotationIsEnough)); }
+    private Diagnostic orOperator(Diagnostic ofWorker, boolean annotationIsEnough) {
+        return CallerFixes.offered(ofWorker, ofOperator(annotationIsEnough));
+    }
 
-private Advice ofOperator(boolean annotationIsEnough) { Wording wording = declared.wording();
-return Advice.of("").appendCode(language -> language.nonJobWriter(wording.table(protocol.table().name()), false)).append(annotationIsEnough || declared.write() instanceof Write.Delete ? "." : ", and also set " + ClaimMessages.ending(protocol.table(), nextEpoch, wording) + ", which stops a running worker."); }
+    private Advice ofOperator(boolean annotationIsEnough) {
+        Wording wording = declared.wording();
+        return Advice.of("")
+                .appendCode(language ->
+                        language.nonJobWriter(wording.table(protocol.table().name()), false))
+                .append(
+                        annotationIsEnough || declared.write() instanceof Write.Delete
+                                ? "."
+                                : ", and also set " + ClaimMessages.ending(protocol.table(), nextEpoch, wording)
+                                        + ", which stops a running worker.");
+    }
 
     private boolean hasCallers() {
         return origin instanceof SqlOrigin.Code

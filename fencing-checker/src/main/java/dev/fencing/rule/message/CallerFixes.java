@@ -41,8 +41,11 @@ public record CallerFixes(String ofWorker, String ofOperator, Optional<String> o
                 });
     }
 
-/** Adds the fix for an operator, which begins with its annotation. */
-public static Diagnostic offered(Diagnostic ofWorker, Advice ofOperator) { return ofWorker.withAlternative(Advice.of(WITHOUT_WORKER).append(ofOperator)).fixedBy(FixKind.DEPENDS_ON_CALLER); }
+    /** Adds the fix for an operator, which begins with its annotation. */
+    public static Diagnostic offered(Diagnostic ofWorker, Advice ofOperator) {
+        return ofWorker.withAlternative(Advice.of(WITHOUT_WORKER).append(ofOperator))
+                .fixedBy(FixKind.DEPENDS_ON_CALLER);
+    }
 
     /** Adds the fix for a reaper, if the statement may be one. */
     public static Diagnostic orReaper(Diagnostic usual, ClaimTable table, Write write, Wording wording) {

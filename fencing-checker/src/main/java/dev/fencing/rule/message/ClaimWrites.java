@@ -51,7 +51,9 @@ public final class ClaimWrites {
 
     /** Whether an update extends the lease, and keeps the status, of the jobs that have a worker's name. */
     public static boolean renewsByOwner(ClaimTable table, Write write) {
-        return mentionsOwner(Condition.partsOf(write)) && assignedValues(write, table.leaseColumn()).anyMatch(value -> !value.hasAny("NULL")) && assignedValues(write, table.statusColumn()).findAny().isEmpty();
+        return mentionsOwner(Condition.partsOf(write))
+                && assignedValues(write, table.leaseColumn()).anyMatch(value -> !value.hasAny("NULL"))
+                && assignedValues(write, table.statusColumn()).findAny().isEmpty();
     }
 
     /** Whether its condition leaves out a column of the declared key. */
@@ -75,6 +77,13 @@ public final class ClaimWrites {
     /** Whether its condition has a limit, as on the time since a job has started. */
     public static boolean hasLimit(Write write) {
         return Condition.partsOf(write).stream().anyMatch(ClaimWrites::isRange);
+    }
+
+    /** Whether it compares the epoch, but beside an OR. One more comparison would leave the key optional. */
+    public static boolean comparesBesideOr(ClaimTable table, Write write) {
+        return Condition.partsOf(write).stream()
+                .anyMatch(part -> mentions(part, table.epochColumn())
+                        && BooleanExpression.of(part, false) instanceof BooleanExpression.Or);
     }
 
     /** Whether it takes its job in any state, which no claim does. */

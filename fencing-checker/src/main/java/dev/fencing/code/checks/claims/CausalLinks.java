@@ -124,7 +124,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                         Causality.Kind.EPOCH,
                         Stream.concat(way.stream(), around.stream()).filter(any -> compares)));
         return switch (finding.fixKind()) {
-            case ADD_CHECK, MEND_CHECK -> own.needing(checks);
+            case ADD_CHECK, MEND_CHECK, TAKE_EPOCH -> own.needing(checks);
             case OBEY_CHECK ->
                 own.needing(about(Causality.Kind.TEST, around.stream()))
                         .needing(checks)

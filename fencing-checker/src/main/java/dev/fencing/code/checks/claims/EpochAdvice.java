@@ -73,9 +73,16 @@ public final class EpochAdvice {
                 finding.rule() != Rule.UnfencedWrite && !finding.causality().equals(Causality.NONE)
                         ? finding
                         : fitted(finding, member);
-        if (declarations.claims().isEmpty()) { return fitted; }
-Optional<String> marks = fitted.remedy().filter(any -> fitted.fixKind() == FixKind.MARK_EPOCH && claimTable(fitted).isPresent() && !transactions.claims(member));
-return fitted.depending(new CausalLinks(facts, declarations).of(finding, member).sharing(marks.map(Causality.Kind.MARKS::of).stream().toList()));
+        if (declarations.claims().isEmpty()) {
+            return fitted;
+        }
+        Optional<String> marks = fitted.remedy()
+                .filter(any -> fitted.fixKind() == FixKind.MARK_EPOCH
+                        && claimTable(fitted).isPresent()
+                        && !transactions.claims(member));
+        return fitted.depending(new CausalLinks(facts, declarations)
+                .of(finding, member)
+                .sharing(marks.map(Causality.Kind.MARKS::of).stream().toList()));
     }
 
     private Finding fitted(Finding finding, Member member) {
@@ -98,7 +105,11 @@ return fitted.depending(new CausalLinks(facts, declarations).of(finding, member)
                         && new Roles(graph.module()).fencedWrite(each).isEmpty())
                 .forEach(each -> steps.add(annotate(each, written)
                         + ", because only then does the claim check inside its statement count.")));
-        facts.missingMarks(member).ifPresent(steps::add);
+        // No mark mends a statement whose SQL is at fault.
+        if (finding.fixKind() != FixKind.MEND_CHECK
+                || finding.causality().needs().isEmpty()) {
+            facts.missingMarks(member).ifPresent(steps::add);
+        }
         if (!steps.isEmpty()) {
             return finding.saying(finding.message(), String.join("\n", steps)).fixedBy(FixKind.MARK_EPOCH);
         }
@@ -122,7 +133,12 @@ return fitted.depending(new CausalLinks(facts, declarations).of(finding, member)
         return facts.marks(facts.valuesAt(finding, member))
                 .map(marks -> finding.advising("If that is the claim's epoch, " + marks)
                         .fixedBy(FixKind.MARK_EPOCH))
-                .orElseGet(() -> withReturnedEpoch(jobs.isEmpty() ? finding : finding.advising(finding.remedy().orElse("") + " " + facts.afterRejection(finding, member))));
+                .orElseGet(() -> withReturnedEpoch(
+                        member,
+                        jobs.isEmpty()
+                                ? finding
+                                : finding.advising(
+                                        finding.remedy().orElse("") + " " + facts.afterRejection(finding, member))));
     }
 
     /**
@@ -133,7 +149,8 @@ return fitted.depending(new CausalLinks(facts, declarations).of(finding, member)
             return finding.advising(
                     "When the write is rejected, skip the rest of this job, and continue with the next one.");
         }
-        return finding.rule() == Rule.FencedResultIgnored && facts.begins(member)
+        return finding.rule() == Rule.FencedResultIgnored
+                        && facts.beginsAround(member, new Span(finding.start(), finding.end()))
                 ? finding.advising(
                         "Test it before the other work of this transaction, and skip that work if no row was written.")
                 : finding;
@@ -160,9 +177,9 @@ return fitted.depending(new CausalLinks(facts, declarations).of(finding, member)
     }
 
     /** A job that was selected before such a claim has the old epoch, and the claim returns no other. */
-    private Finding withReturnedEpoch(Finding finding) {
+    private Finding withReturnedEpoch(Member member, Finding finding) {
         EpochTypes types = EpochTypes.of(graph.module());
-        List<Member> claims = types.claimMethods();
+        List<Member> claims = facts.claimsBefore(member);
         return claims.isEmpty() || types.hasTickets() || !claims.stream().allMatch(EpochTypes::returnsAtMostCount)
                 ? finding
                 : finding.advising(
@@ -192,15 +209,20 @@ return fitted.depending(new CausalLinks(facts, declarations).of(finding, member)
     private Finding forCallers(Finding finding, Member member) {
         Optional<ClaimTable> table = claimTable(finding);
         if (table.isPresent()
-                && Set.of(FixKind.CLAIM, FixKind.END_CLAIM).contains(finding.fixKind()) && graph.module().hasClaims()
+                && Set.of(FixKind.CLAIM, FixKind.END_CLAIM).contains(finding.fixKind())
+                && graph.module().hasClaims()
                 && facts.isOfOperator(member)) {
             return finding.saying(
                     finding.message(),
                     ClaimMessages.withoutGrant(table.get(), Wording.PLAIN).text(PathMessages.language(member)));
         }
         if (table.isPresent() && finding.fixKind() == FixKind.END_CLAIM) {
-return finding.advising("If it is no claim, let its condition always require the held status and the claim's " + table.get().epochColumn() + ". Give code without a claim a statement of its own, with a constant status."); }
-Optional<CallerFixes> both = CallerFixes.of(finding);
+            return finding.advising(
+                    "If it is no claim, let its condition always require the held status and the claim's "
+                            + table.get().epochColumn()
+                            + ". Give code without a claim a statement of its own, with a constant status.");
+        }
+        Optional<CallerFixes> both = CallerFixes.of(finding);
         if (both.isEmpty()) {
             return finding;
         } else if (!facts.isOfWorker(member)) {

@@ -1,7 +1,5 @@
 package dev.fencing.code.checks.claims;
 
-import java.util.Locale;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
@@ -14,6 +12,7 @@ import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -27,6 +26,7 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.Wording;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -48,7 +48,8 @@ record JobEntityFixes(
 
     static final String DIRTY_CHECK = "DIRTY CHECK";
 
-private static final String UNCAUGHT = "Move the database calls that follow the lock, such as save, out of the try block.";
+    private static final String UNCAUGHT =
+            "Move the database calls that follow the lock, such as save, out of the try block.";
 
     /** Reports a write that selects its row by the key alone. */
     Finding ofUnchecked() {
@@ -69,8 +70,15 @@ private static final String UNCAUGHT = "Move the database calls that follow the 
             return finding(message, enqueuing.get(), FixKind.OTHER);
         } else if (gap.asksForLock()) {
             // No lock can be put on the query inside deleteById or deleteAll.
-return ManagedEntities.deletes(write) && arguments().noneMatch(this::isJob) ? ofUnchecked() : ofUnlocked(message, gap);
-} else if (gap.equals(Gap.LOCK_LOST)) { return finding(message, facts.catchesInLoop(member()) ? UNCAUGHT : "Lock and change the job in a new transaction.", FixKind.OTHER); }
+            return ManagedEntities.deletes(write) && arguments().noneMatch(this::isJob)
+                    ? ofUnchecked()
+                    : ofUnlocked(message, gap);
+        } else if (gap.equals(Gap.LOCK_LOST)) {
+            return finding(
+                    message,
+                    facts.catchesInLoop(member()) ? UNCAUGHT : "Lock and change the job in a new transaction.",
+                    FixKind.OTHER);
+        }
         return finding(message, gap.lowersEpoch() && !claims() ? ownColumn() : gap.fix(), FixKind.OTHER);
     }
 
@@ -118,7 +126,11 @@ return ManagedEntities.deletes(write) && arguments().noneMatch(this::isJob) ? of
         } else if (!kind.dependsOnCaller() && (kind != FixKind.CLAIM || !facts.isOfWorker(member()))) {
             return statement.remedy().orElse("");
         }
-        return facts.withoutClaim(statement, member()).or(() -> CallerFixes.of(statement).map(CallerFixes::ofWorker).or(statement::remedy).filter(any -> kind != FixKind.DEPENDS_ON_CALLER && sweeps()))
+        return facts.withoutClaim(statement, member())
+                .or(() -> CallerFixes.of(statement)
+                        .map(CallerFixes::ofWorker)
+                        .or(statement::remedy)
+                        .filter(any -> kind != FixKind.DEPENDS_ON_CALLER && sweeps()))
                 .or(this::comparison)
                 .orElseGet(() -> "The test in "
                         + PathMessages.name(facts.comparing(member()).orElse(member()))
@@ -131,7 +143,10 @@ return ManagedEntities.deletes(write) && arguments().noneMatch(this::isJob) ? of
         List<String> rest = Stream.of(
                         Stream.of("Do that in a @Transactional method that another bean calls.")
                                 .filter(any -> !facts.mayBeInTransaction(member())),
-                        Stream.of(UNCAUGHT).filter(any -> facts.catchesInLoop(member())), besidesLock().stream()).flatMap(each -> each).toList();
+                        Stream.of(UNCAUGHT).filter(any -> facts.catchesInLoop(member())),
+                        besidesLock().stream())
+                .flatMap(each -> each)
+                .toList();
         Finding found = finding(
                 message,
                 Stream.concat(Stream.of(finder.map(JobEntityFixes::lock).orElse(gap.fix())), rest.stream())
@@ -145,29 +160,58 @@ return ManagedEntities.deletes(write) && arguments().noneMatch(this::isJob) ? of
                 .needing(shared.stream().filter(any -> rest.isEmpty())));
     }
 
-/** Returns the step that the next check would ask for, once the job is locked. */
-private Optional<String> besidesLock() {
-if (claims()) { return Optional.of(newEpoch()).filter(any -> !changesEpoch());
-} else if (facts.isOfOperator(member())) { return annotation();
-} else if (!sweeps()) { return comparison().filter(any -> !facts.isOfReaper(member()));
-} else if (table.hasStatus() && !assigns(table.statusColumn())) {
-return Optional.of("If it only renews the leases of this process, also " + ClaimMessages.allowance(table, Wording.PLAIN).text(PathMessages.language(member()))).filter(any -> assigns(table.leaseColumn())); }
-return Optional.of("If it also ends jobs whose lease still runs, " + ending() + ", and annotate this method with " + nonJobWriter() + "." + (facts.isOfWorker(member()) ? " Then call it only from a timer that claims nothing." : "")).filter(any -> ownFinder().filter(this::mentionsLease).isEmpty()); }
+    /** Returns the step that the next check would ask for, once the job is locked. */
+    private Optional<String> besidesLock() {
+        if (claims()) {
+            return Optional.of(newEpoch()).filter(any -> !changesEpoch());
+        } else if (facts.isOfOperator(member())) {
+            return annotation();
+        } else if (!sweeps()) {
+            return comparison().filter(any -> !facts.isOfReaper(member()));
+        } else if (table.hasStatus() && !assigns(table.statusColumn())) {
+            return Optional.of("If it only renews the leases of this process, also "
+                            + ClaimMessages.allowance(table, Wording.PLAIN).text(PathMessages.language(member())))
+                    .filter(any -> assigns(table.leaseColumn()));
+        }
+        return Optional.of("If it also ends jobs whose lease still runs, " + ending()
+                        + ", and annotate this method with " + nonJobWriter() + "."
+                        + (facts.isOfWorker(member()) ? " Then call it only from a timer that claims nothing." : ""))
+                .filter(any -> ownFinder().filter(this::mentionsLease).isEmpty());
+    }
 
-/** Whether the method has no claim, and loads a list of jobs by their state. */
-private boolean sweeps() { TypedBody body = graph().body(member());
-return !facts.hasEpoch(member()) && Links.of(graph()).from(member()).stream().anyMatch(link -> isJob(link.call()) && body.type(link.call()).isContainer() && !Names.simple(body.type(link.call()).name()).equals("Optional")); }
+    /** Whether the method has no claim, and loads a list of jobs by their state. */
+    private boolean sweeps() {
+        TypedBody body = graph().body(member());
+        return !facts.hasEpoch(member())
+                && Links.of(graph()).from(member()).stream()
+                        .anyMatch(link -> isJob(link.call())
+                                && body.type(link.call()).isContainer()
+                                && !Names.simple(body.type(link.call()).name()).equals("Optional"));
+    }
 
-private boolean mentionsLease(Member finder) { String query = finder.in().file().written(finder.method().span()).toLowerCase(Locale.ROOT);
-return table.hasLease() && (query.contains(table.leaseColumn()) || query.contains(attribute(table.leaseColumn()).toLowerCase(Locale.ROOT))); }
+    private boolean mentionsLease(Member finder) {
+        String query = finder.in().file().written(finder.method().span()).toLowerCase(Locale.ROOT);
+        return table.hasLease()
+                && (query.contains(table.leaseColumn())
+                        || query.contains(attribute(table.leaseColumn()).toLowerCase(Locale.ROOT)));
+    }
 
+    private boolean isJob(Expression value) {
+        return mapped.filter(entity ->
+                        graph().body(member()).type(value).content().name().equals(entity.className()))
+                .isPresent();
+    }
 
-private boolean isJob(Expression value) { return mapped.filter(entity -> graph().body(member()).type(value).content().name().equals(entity.className())).isPresent(); }
+    private String ending() {
+        return table.hasTicket() ? "set " + epoch() + " to null" : "add 1 to " + epoch();
+    }
 
-private String ending() { return table.hasTicket() ? "set " + epoch() + " to null" : "add 1 to " + epoch(); }
-
-private Stream<Expression> arguments() { return graph().body(member()).syntax().calls().stream().filter(call -> write.equals(call.name() + "()") && call.span().end() == at.span().end()).flatMap(call -> call.arguments().stream()); }
-
+    private Stream<Expression> arguments() {
+        return graph().body(member()).syntax().calls().stream()
+                .filter(call -> write.equals(call.name() + "()")
+                        && call.span().end() == at.span().end())
+                .flatMap(call -> call.arguments().stream());
+    }
 
     /**
      * Returns the query that loads the job, if all its callers change jobs in a transaction. A lock would break any
@@ -218,10 +262,7 @@ private Stream<Expression> arguments() { return graph().body(member()).syntax().
                 + (facts.around(member()).stream().anyMatch(facts::hasEpoch)
                         ? ""
                         : " Pass that " + value() + " in a parameter with @FencingEpoch.")
-                + (facts.isOfWorker(member())
-                        ? ""
-                        : "\nIf no worker runs this, annotate " + PathMessages.name(member()) + " with "
-                                + nonJobWriter() + " instead."));
+                + (facts.isOfWorker(member()) ? "" : "\nAn operator needs " + nonJobWriter() + " instead."));
     }
 
     private Optional<String> annotation() {

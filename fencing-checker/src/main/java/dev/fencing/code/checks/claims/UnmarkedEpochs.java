@@ -6,6 +6,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.execution.Components;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
@@ -78,6 +79,10 @@ final class UnmarkedEpochs {
                     && holdsEpoch(body.type(body.receiver(call)).name())) {
                 // A conversion, such as ticket.toString().
                 pending.add(new Mention(value.member(), body.receiver(call)));
+            } else if (end instanceof Expression.Call call
+                    && body.operations(call).stream().anyMatch(Operation::isSink)) {
+                // An epoch that is read again may be the successor's.
+                hasOtherValue = true;
             } else if (body.syntax().variable(end).isEmpty()) {
                 body.types().property(end, body.types().owners(end).stream()).ifPresent(this::field);
             }

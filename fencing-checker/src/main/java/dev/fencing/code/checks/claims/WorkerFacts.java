@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -10,7 +9,9 @@ import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
@@ -100,6 +101,26 @@ public final class WorkerFacts {
         return member.hasBody() && !member.isCompiled() && transactions.mayBegin(member);
     }
 
+    boolean beginsAround(Member member, Span at) {
+        return begins(member)
+                && graph.body(member).syntax().calls().stream()
+                        .anyMatch(call -> call.span().equals(at) && transactions.mayBeginAround(member, call));
+    }
+
+    /**
+     * Returns the claim methods that the nearest callers of a member reach, because a program may have several queues.
+     */
+    List<Member> claimsBefore(Member member) {
+        List<Member> all = EpochTypes.of(graph.module()).claimMethods();
+        Set<Member> claiming = transactions.links().above(all.stream());
+        Set<Member> reached = Worklist.closure(
+                nearest(member, claiming::contains),
+                next -> transactions.callees(next).filter(claiming::contains));
+        return all.stream()
+                .filter(each -> all.size() == 1 || reached.contains(each))
+                .toList();
+    }
+
     boolean mayBeInTransaction(Member member) {
         return !beginnings(member).isEmpty();
     }
@@ -127,18 +148,40 @@ public final class WorkerFacts {
                                 .orElse(false));
     }
 
-/** A claim that returns only a count gives its caller no epoch yet, but what follows it is still the worker's. */
-boolean isOfWorker(Member member) { Links links = transactions.links();
-return Initiators.of(graph).of(member).contains(Initiators.Kind.WORKER) || hasEpoch(member)
-|| (!isOfOperator(member) && links.above(Stream.of(member)).stream().flatMap(each -> links.to(each).stream()).anyMatch(call -> links.from(call.caller()).stream().anyMatch(earlier -> earlier.call().span().end() < call.call().span().end() && transactions.claims(earlier.callee())))); }
+    /** A claim that returns only a count gives its caller no epoch yet, but what follows it is still the worker's. */
+    boolean isOfWorker(Member member) {
+        Links links = transactions.links();
+        return Initiators.of(graph).of(member).contains(Initiators.Kind.WORKER)
+                || hasEpoch(member)
+                || (!isOfOperator(member)
+                        && links.above(Stream.of(member)).stream()
+                                .flatMap(each -> links.to(each).stream())
+                                .anyMatch(call -> links.from(call.caller()).stream()
+                                        .anyMatch(earlier -> earlier.call()
+                                                                .span()
+                                                                .end()
+                                                        < call.call().span().end()
+                                                && transactions.claims(earlier.callee()))));
+    }
 
-/** Returns what a worker must do when its statement finds no row. The check judges that only once the SQL is right. */
-String afterRejection(Finding statement, Member member) {
-BodySyntax syntax = graph.body(member).syntax();
-Span at = new Span(statement.start(), statement.start());
-boolean isDropped = member.hasBody() ? syntax.calls().stream().filter(call -> call.span().contains(at) || transactions.sql().isStatement(graph.body(member), call)).anyMatch(call -> !syntax.isUsed(call)) : transactions.callee(member).result().equals("void");
-boolean isIgnored = !transactions.callee(member).result().equals("void") && transactions.links().to(member).stream().anyMatch(link -> !graph.body(link.caller()).syntax().isUsed(link.call()));
-return (isDropped || isIgnored ? "Let the worker test its count. " : "") + "If it finds no row, stop this job, and commit nothing for it."; }
+    /**
+     * Returns what a worker must do when its statement finds no row. The check judges that only once the SQL is right.
+     */
+    String afterRejection(Finding statement, Member member) {
+        BodySyntax syntax = graph.body(member).syntax();
+        Span at = new Span(statement.start(), statement.start());
+        boolean isDropped = member.hasBody()
+                ? syntax.calls().stream()
+                        .filter(call ->
+                                call.span().contains(at) || transactions.sql().isStatement(graph.body(member), call))
+                        .anyMatch(call -> !syntax.isUsed(call))
+                : transactions.callee(member).result().equals("void");
+        boolean isIgnored = !transactions.callee(member).result().equals("void")
+                && transactions.links().to(member).stream()
+                        .anyMatch(link -> !graph.body(link.caller()).syntax().isUsed(link.call()));
+        return (isDropped || isIgnored ? "Let the worker test its count. " : "")
+                + "If it finds no row, stop this job, and commit nothing for it.";
+    }
 
     /** Whether a timer runs a member, and none of its callers claims a job or has a claim. */
     boolean isOfReaper(Member member) {
@@ -177,11 +220,19 @@ return (isDropped || isIgnored ? "Let the worker test its count. " : "") + "If i
                                                 && transactions.claims(link.callee())));
     }
 
-/** Whether a loop goes on after a failed database call, which may have released its locks. */
-boolean catchesInLoop(Member member) { TypedBody body = graph.body(member);
-return body.syntax().nodes(Statement.Try.class).filter(each -> !each.catches().isEmpty() && body.syntax().nodes(Statement.Loop.class).anyMatch(loop -> loop.span().contains(each.span())))
-.anyMatch(each -> body.syntax().calls().stream().anyMatch(call -> each.body().span().contains(call.span()) && transactions.reachesDatabase(body, call))); }
-
+    /** Whether a loop goes on after a failed database call, which may have released its locks. */
+    boolean catchesInLoop(Member member) {
+        TypedBody body = graph.body(member);
+        return body.syntax()
+                .nodes(Statement.Try.class)
+                .filter(each -> !each.catches().isEmpty()
+                        && body.syntax()
+                                .nodes(Statement.Loop.class)
+                                .anyMatch(loop -> loop.span().contains(each.span())))
+                .anyMatch(each -> body.syntax().calls().stream()
+                        .anyMatch(call ->
+                                each.body().span().contains(call.span()) && transactions.reachesDatabase(body, call)));
+    }
 
     /** Returns the words that begin the fix for code without a claim, up to its annotation. */
     String annotate(Member member) {
@@ -202,11 +253,17 @@ return body.syntax().nodes(Statement.Try.class).filter(each -> !each.catches().i
     }
 
     private List<Member> beginnings(Member member) {
-        return nearest(member, each -> begins(each) && !bypassesProxy(each)); }
+        return nearest(member, each -> begins(each) && !bypassesProxy(each));
+    }
 
-private boolean bypassesProxy(Member method) {
-return transactions.spring().advice(method).transaction().isPresent() && transactions.links().to(method).stream().anyMatch(link -> link.caller().in().isSame(method.in()) && Trees.isThis(graph.body(link.caller()).receiver(link.call())))
-&& transactions.links().to(method).stream().allMatch(link -> link.caller().in().isSame(method.in())); }
+    private boolean bypassesProxy(Member method) {
+        return transactions.spring().advice(method).transaction().isPresent()
+                && transactions.links().to(method).stream()
+                        .anyMatch(link -> link.caller().in().isSame(method.in())
+                                && Trees.isThis(graph.body(link.caller()).receiver(link.call())))
+                && transactions.links().to(method).stream()
+                        .allMatch(link -> link.caller().in().isSame(method.in()));
+    }
 
     /** Returns the first method that passes a test on each way up from a member, which may be that member. */
     private List<Member> nearest(Member member, Predicate<Member> test) {

@@ -1,7 +1,5 @@
 package dev.fencing.code.checks.sql;
 
-import dev.fencing.rule.message.CallerFixes;
-import dev.fencing.table.ClaimTable;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.entities.JobFence;
 import dev.fencing.code.checks.entities.SaveCheck;
@@ -35,11 +33,13 @@ import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.result.Results;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlText;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
@@ -292,9 +292,11 @@ public record SqlCheck(
     /** Rewords the fix in the API of the query builder. */
     private Finding withBuilderFix(
             Finding finding, SqlUse use, String statement, EnclosingMember place, Optional<SqlUse.Bound> wrongValue) {
-Optional<ClaimTable> jobs = finding.table().map(Names::table).flatMap(declarations::claim);
-if (jobs.isPresent()) { return CallerFixes.inWords(finding, jobs.get()); }
-Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
+        Optional<ClaimTable> jobs = finding.table().map(Names::table).flatMap(declarations::claim);
+        if (jobs.isPresent()) {
+            return CallerFixes.inWords(finding, jobs.get());
+        }
+        Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
         if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
             return finding;
         }
