@@ -55,7 +55,7 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
         }
     }
 
-    /** @param subject the name of the table, method or file, or the fix */
+    /** One such thing. Its subject is the name of a table, method or file, or else a fix. */
     public record Prerequisite(Kind kind, String subject) {}
 
     /** Returns what the Java analysis has found, or else what the SQL alone shows. */
