@@ -203,7 +203,14 @@ record RejectedJobWrite(
                 && ClaimWrites.mayRelease(target, write)
                 && !ClaimWrites.hasLimit(write)
                 && !mayBeRequest;
-        if (lacksExpiry) {
+        if (ClaimWrites.hasLimit(write)
+                && ClaimWrites.limitsOnlyLease(target, write)
+                && !mayBeRequest
+                && ClaimWrites.mayRelease(target, write)) {
+            return plain.withAdvice(Advice.of("Its test of the lease may also find running jobs. Replace it with: "
+                            + ClaimMessages.free(protocol.table(), write, declared.wording())))
+                    .fixedBy(FixKind.SELECT_JOBS);
+        } else if (lacksExpiry) {
             Diagnostic expired = plain.withAdvice(Advice.of(CallerFixes.ONLY_EXPIRED + "AND ("
                     + ClaimMessages.free(protocol.table(), write, declared.wording()) + ")"));
             return CallerFixes.orReaper(orOperator(expired, false), protocol.table(), write, declared.wording())

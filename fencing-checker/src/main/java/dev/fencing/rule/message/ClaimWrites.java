@@ -79,6 +79,14 @@ public final class ClaimWrites {
         return Condition.partsOf(write).stream().anyMatch(ClaimWrites::isRange);
     }
 
+    /** Whether each such limit is a test of the lease alone. */
+    public static boolean limitsOnlyLease(ClaimTable table, Write write) {
+        return Condition.partsOf(write).stream()
+                .flatMap(part -> BooleanExpression.conjuncts(part).stream())
+                .filter(ClaimWrites::isRange)
+                .allMatch(test -> mentions(test, table.leaseColumn()) && !test.hasAny("OR"));
+    }
+
     /** Whether it compares the epoch, but beside an OR. One more comparison would leave the key optional. */
     public static boolean comparesBesideOr(ClaimTable table, Write write) {
         return Condition.partsOf(write).stream()

@@ -123,6 +123,13 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                 about(
                         Causality.Kind.EPOCH,
                         Stream.concat(way.stream(), around.stream()).filter(any -> compares)));
+        if (inTransaction.isEmpty()) {
+            // The fix for a job's entity asks for the transaction too.
+            return own.needing(about(
+                            Causality.Kind.CHANGES,
+                            way.stream().filter(each -> facts.comparing(each).isPresent())))
+                    .needing(checks.filter(any -> finding.fixKind() != FixKind.OTHER));
+        }
         return switch (finding.fixKind()) {
             case ADD_CHECK, MEND_CHECK, TAKE_EPOCH -> own.needing(checks);
             case OBEY_CHECK ->

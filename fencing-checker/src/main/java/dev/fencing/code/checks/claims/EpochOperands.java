@@ -4,6 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -48,8 +49,10 @@ final class EpochOperands {
     private final DeclaredSql declared;
     private final MethodSummaries summaries;
     private final EpochMentions columns;
+    private final ClaimTypes types;
 
-    EpochOperands(DeclaredSql declared, MethodSummaries summaries, Stream<String> epochColumns) {
+    EpochOperands(DeclaredSql declared, MethodSummaries summaries, ClaimTypes types, Stream<String> epochColumns) {
+        this.types = types;
         this.module = declared.module();
         this.graph = CallGraph.of(module);
         this.declared = declared;
@@ -116,7 +119,8 @@ final class EpochOperands {
         TypedBody body = graph.body(member);
         for (Expression each : body.syntax().expressions()) {
             List<Expression> sides = List.of();
-            if (each instanceof Expression.Operation test && Set.of("==", "!=").contains(test.operator())) {
+            if (each instanceof Expression.Operation test
+                    && (Set.of("==", "!=").contains(test.operator()) || ordersClaim(body, test))) {
                 sides = test.operands();
             } else if (each instanceof Expression.Call call && call.name().equals("equals")) {
                 sides = call.arguments().size() == 1
@@ -129,6 +133,18 @@ final class EpochOperands {
                 found.add(new InBody(new Mention(member, others.get(0))));
             }
         }
+    }
+
+    /** Whether a test such as {@code >=} is meant to compare the claim's epoch, and is no limit on attempts. */
+    private boolean ordersClaim(TypedBody body, Expression.Operation test) {
+        return Set.of("<", "<=", ">", ">=").contains(test.operator())
+                && test.operands().stream()
+                        .filter(side -> !isStored(body, side))
+                        .anyMatch(side -> types.readsEpoch(body, side)
+                                || module.methods()
+                                        .callee(body.member())
+                                        .epochs()
+                                        .contains(graph.parameter(new Mention(body.member(), side))));
     }
 
     /** Whether a value seems to be the epoch that a query has read. */

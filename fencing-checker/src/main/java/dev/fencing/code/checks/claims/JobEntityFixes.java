@@ -1,10 +1,12 @@
 package dev.fencing.code.checks.claims;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.execution.Links;
@@ -70,9 +72,11 @@ record JobEntityFixes(
             return finding(message, enqueuing.get(), FixKind.OTHER);
         } else if (gap.asksForLock()) {
             // No lock can be put on the query inside deleteById or deleteAll.
-            return ManagedEntities.deletes(write) && arguments().noneMatch(this::isJob)
+            return ManagedEntities.deletes(write) && arguments().noneMatch(each -> isJob(member(), each))
                     ? ofUnchecked()
                     : ofUnlocked(message, gap);
+        } else if (gap.equals(RowGaps.UNKNOWN_ENTITY) && !facts.mayBeInTransaction(member())) {
+            return finding(message, RowGaps.noTransaction(at).fix(), FixKind.OTHER);
         } else if (gap.equals(Gap.LOCK_LOST)) {
             return finding(
                     message,
@@ -184,7 +188,7 @@ record JobEntityFixes(
         TypedBody body = graph().body(member());
         return !facts.hasEpoch(member())
                 && Links.of(graph()).from(member()).stream()
-                        .anyMatch(link -> isJob(link.call())
+                        .anyMatch(link -> isJob(member(), link.call())
                                 && body.type(link.call()).isContainer()
                                 && !Names.simple(body.type(link.call()).name()).equals("Optional"));
     }
@@ -196,9 +200,9 @@ record JobEntityFixes(
                         || query.contains(attribute(table.leaseColumn()).toLowerCase(Locale.ROOT)));
     }
 
-    private boolean isJob(Expression value) {
-        return mapped.filter(entity ->
-                        graph().body(member()).type(value).content().name().equals(entity.className()))
+    private boolean isJob(Member in, Expression value) {
+        return mapped.filter(
+                        entity -> graph().body(in).type(value).content().name().equals(entity.className()))
                 .isPresent();
     }
 
@@ -219,22 +223,26 @@ record JobEntityFixes(
      */
     private Optional<Member> ownFinder() {
         Links links = Links.of(graph());
-        List<Member> finders = links.from(member()).stream()
-                .filter(link -> isJob(link.call()))
-                .map(Links.Link::callee)
-                .distinct()
+        List<Member> finders = Worklist.closure(List.of(member()), this::givingJobs).stream()
+                .filter(each -> !each.hasBody() && !each.equals(member()))
                 .toList();
         return finders.stream()
                 .findFirst()
                 .filter(finder -> finders.size() == 1
-                        && !finder.hasBody()
                         && !finder.isCompiled()
                         && !Trees.hasAnnotation(finder.method().annotations(), "Lock"))
                 .filter(finder -> links.to(finder).stream()
                         .map(Links.Link::caller)
-                        .allMatch(caller -> facts.begins(caller)
-                                && !changes.dirtyIn(caller, mapped.orElseThrow())
-                                        .isEmpty()));
+                        .allMatch(caller -> facts.isOnlyInTransactions(
+                                caller,
+                                first -> !changes.dirtyIn(first, mapped.orElseThrow())
+                                        .isEmpty())));
+    }
+
+    private Stream<Member> givingJobs(Member caller) {
+        return Links.of(graph()).from(caller).stream()
+                .filter(link -> isJob(caller, link.call()))
+                .map(Links.Link::callee);
     }
 
     private static String lock(Member finder) {

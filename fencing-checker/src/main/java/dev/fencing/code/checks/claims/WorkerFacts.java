@@ -48,6 +48,7 @@ public final class WorkerFacts {
         this.operands = new EpochOperands(
                 sql,
                 summaries,
+                transactions.types(),
                 Stream.concat(
                         declarations.claims().stream().map(ClaimTable::epochColumn),
                         declarations.fenced().stream()
@@ -123,6 +124,15 @@ public final class WorkerFacts {
 
     boolean mayBeInTransaction(Member member) {
         return !beginnings(member).isEmpty();
+    }
+
+    /** Whether each way to a member passes a method that begins a transaction, and that passes a test. */
+    boolean isOnlyInTransactions(Member member, Predicate<Member> test) {
+        return nearest(
+                        member,
+                        each -> begins(each) || transactions.links().to(each).isEmpty())
+                .stream()
+                .allMatch(each -> begins(each) && test.test(each));
     }
 
     /** Returns the methods that run in every transaction of a member. Without one, it returns the member's callees. */
