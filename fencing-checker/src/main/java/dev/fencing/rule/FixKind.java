@@ -25,6 +25,8 @@ public enum FixKind {
     DECLARE_STATUS,
     /** A method that claims lacks its annotation. */
     MARK_CLAIM,
+    /** A predicate must be added to a dynamic condition that has an OR outside brackets. */
+    ADD_BESIDE_OR,
     /** A dynamic statement that might claim a job is more likely meant to end one. */
     END_CLAIM,
     /** The fix names where an epoch must be marked or returned. */

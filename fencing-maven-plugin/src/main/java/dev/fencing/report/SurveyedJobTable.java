@@ -164,6 +164,7 @@ public record SurveyedJobTable(
             lines.add("make a ticket in each claim, which needs no migration: store UUID.randomUUID().toString() in "
                     + epoch + ", instead of the holder's name");
             lines.add("bind that ticket instead of the name wherever " + epoch + " is compared, as in a heartbeat");
+            lines.add("if other code needs that name, as for metrics, give the ticket a new column instead");
         } else if (token == Token.IN_NEW_COLUMN) {
             lines.add("add the column: ALTER TABLE " + table.name() + " ADD COLUMN " + epoch
                     + " BIGINT NOT NULL DEFAULT 0");

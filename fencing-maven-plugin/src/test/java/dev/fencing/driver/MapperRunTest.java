@@ -258,7 +258,8 @@ class MapperRunTest extends CheckedFolder {
                         "Outside any <if> or <choose>, add to its condition: AND writer_epoch &lt; #{epoch}.",
                         "Outside any <if> or <choose>, add to its columns: writer_epoch, and to each row of its"
                                 + " values: #{epoch}.",
-                        "Outside any <if> or <choose>, add to its condition: AND lease_epoch = #{epoch}.",
+                        "Outside any <if> or <choose>, add to its condition: AND lease_epoch = #{epoch}.\n"
+                                + "-- If its caller has no claim, add instead: AND (status = 'claimed' AND lease_expires_at &lt; CURRENT_TIMESTAMP)",
                         """
                         UPDATE inventory
                                SET quantity = #{n}, writer_epoch = #{epoch}

@@ -79,12 +79,13 @@ class WordingRunTest extends CheckedFolder {
     }
 
     @Test
-    void aConditionThatAMessageSuggestsForAMapperIsEscaped() throws IOException {
+    void aConditionThatAFixSuggestsForAMapperIsEscaped() throws IOException {
         write("db/m.xml", """
-                <mapper namespace="m"><update id="a">UPDATE jobs SET status = 'done' WHERE id = #{id}</update></mapper>
+                <mapper namespace="m"><update id="a">UPDATE jobs SET status = 'claimed' WHERE id = #{id}</update></mapper>
                 """);
 
-        assertThat(only(config().withTables("inventory", "jobs")).message()).contains(" &lt; CURRENT_TIMESTAMP");
+        assertThat(only(config().withTables("inventory", "jobs")).remedy().orElseThrow())
+                .contains(" &lt; CURRENT_TIMESTAMP");
     }
 
     @Test

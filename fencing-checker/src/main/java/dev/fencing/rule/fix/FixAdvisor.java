@@ -2,7 +2,9 @@ package dev.fencing.rule.fix;
 
 import dev.fencing.proof.fence.Verdict;
 import dev.fencing.rule.Edit;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Notation;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.WrittenTable;
@@ -12,6 +14,7 @@ import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.FencedTable;
@@ -144,8 +147,14 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
     }
 
     private Diagnostic withAdditions(Diagnostic diagnostic, Optional<String> additions) {
-        return diagnostic.withAdvice(
-                additions.map(Advice::of).orElseGet(() -> diagnostic.advice().withEpoch(origin.placeholder())));
+        // The text must be the same with and without an OR until the variants are merged, or fingerprints would change.
+        boolean hasOr = diagnostic.rule() == Rule.MissingEpochPredicate
+                && Condition.partsOf(write).stream()
+                        .anyMatch(part -> BooleanExpression.of(part, false) instanceof BooleanExpression.Or);
+        return diagnostic.withAdvice(additions
+                .map(Advice::of)
+                .map(advice -> hasOr ? advice.as(FixKind.ADD_BESIDE_OR) : advice)
+                .orElseGet(() -> diagnostic.advice().withEpoch(origin.placeholder())));
     }
 
     private Dialect dialect() {

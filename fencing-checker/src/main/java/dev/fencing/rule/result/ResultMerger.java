@@ -2,6 +2,7 @@ package dev.fencing.rule.result;
 
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
@@ -49,6 +50,7 @@ public final class ResultMerger {
         CheckResult merged = union(variants, List.of(Rule.UnusedAllowance));
         List<Finding> findings = mostImportant(merged.findings()).stream()
                 .map(finding -> affectsEveryVariant(finding, variants) ? finding : forSomeVariants(finding, notation))
+                .map(ResultMerger::withBrackets)
                 .map(Finding::withoutEdits)
                 .toList();
         CheckResult result = new CheckResult(findings, worstStatus(merged.sites()));
@@ -85,6 +87,13 @@ public final class ResultMerger {
 
     private static Finding forSomeVariants(Finding finding, Notation notation) {
         return finding.adding(Messages.onlySomeVariants(notation));
+    }
+
+    private static Finding withBrackets(Finding finding) {
+        return finding.fixKind() != FixKind.ADD_BESIDE_OR
+                ? finding
+                : finding.advising("Remove any comparison of the epoch from its OR, and put the rest in brackets. "
+                        + finding.remedy().orElse(""));
     }
 
     /**

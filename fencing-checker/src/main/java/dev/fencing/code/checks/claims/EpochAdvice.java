@@ -131,7 +131,10 @@ public final class EpochAdvice {
                     .fixedBy(FixKind.MARK_EPOCH);
         }
         return facts.marks(facts.valuesAt(finding, member))
-                .map(marks -> finding.advising("If that is the claim's epoch, " + marks)
+                .map(marks -> finding.advising("If that is the claim's epoch, " + marks
+                                + (jobs.isPresent() && facts.dropsCount(finding, member)
+                                        ? " " + facts.afterRejection(finding, member)
+                                        : ""))
                         .fixedBy(FixKind.MARK_EPOCH))
                 .orElseGet(() -> withReturnedEpoch(
                         member,
@@ -157,6 +160,12 @@ public final class EpochAdvice {
     }
 
     private Finding withCheck(Finding finding, Member member) {
+        if (facts.isOfReaper(member) && facts.around(member).stream().noneMatch(facts::hasEpoch)) {
+            return finding.advising(
+                    "The scheduled method that runs this claims no job. If it is no worker, and a late run does no harm, give that method "
+                            + PathMessages.language(member)
+                                    .nonJobWriter(finding.table().orElse("…"), false) + ".");
+        }
         boolean hasTransaction = facts.mayBeInTransaction(member)
                 || facts.around(member).stream().anyMatch(facts::begins);
         String check = facts.comparing(member)

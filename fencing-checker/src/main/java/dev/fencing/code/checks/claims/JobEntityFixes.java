@@ -75,12 +75,14 @@ record JobEntityFixes(
             return ManagedEntities.deletes(write) && arguments().noneMatch(each -> isJob(member(), each))
                     ? ofUnchecked()
                     : ofUnlocked(message, gap);
-        } else if (gap.equals(RowGaps.UNKNOWN_ENTITY) && !facts.mayBeInTransaction(member())) {
+        } else if (gap.equals(RowGaps.UNKNOWN_ENTITY) && facts.lacksTransaction(member())) {
             return finding(message, RowGaps.noTransaction(at).fix(), FixKind.OTHER);
         } else if (gap.equals(Gap.LOCK_LOST)) {
             return finding(
                     message,
-                    facts.catchesInLoop(member()) ? UNCAUGHT : "Lock and change the job in a new transaction.",
+                    facts.catchesInLoop(member())
+                            ? UNCAUGHT
+                            : "This transaction must not go on after a failed database call. Catch such exceptions outside it, in a caller without a transaction, and lock the job anew to record the failure.",
                     FixKind.OTHER);
         }
         return finding(message, gap.lowersEpoch() && !claims() ? ownColumn() : gap.fix(), FixKind.OTHER);
@@ -91,7 +93,8 @@ record JobEntityFixes(
      * statement.
      */
     Finding of(Finding statement, Optional<Gap> hint) {
-        FixKind kind = statement.fixKind();
+        // javac takes a wrong worker for one that is out of its view.
+        FixKind kind = statement.fixKind() == FixKind.RUN_PLUGIN ? FixKind.MEND_WORKER : statement.fixKind();
         if (hint.isPresent()) {
             return facts.missingMarks(member())
                     .map(marks -> finding(subject() + ", but " + hint.get().problem() + ".", marks, FixKind.MARK_EPOCH))
@@ -146,7 +149,7 @@ record JobEntityFixes(
         Optional<Member> finder = ownFinder();
         List<String> rest = Stream.of(
                         Stream.of("Do that in a @Transactional method that another bean calls.")
-                                .filter(any -> !facts.mayBeInTransaction(member())),
+                                .filter(any -> facts.lacksTransaction(member())),
                         Stream.of(UNCAUGHT).filter(any -> facts.catchesInLoop(member())),
                         besidesLock().stream())
                 .flatMap(each -> each)

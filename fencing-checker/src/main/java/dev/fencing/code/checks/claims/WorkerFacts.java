@@ -126,6 +126,14 @@ public final class WorkerFacts {
         return !beginnings(member).isEmpty();
     }
 
+    /** Whether a member has no transaction, or one that a call from the same class bypasses. */
+    boolean lacksTransaction(Member member) {
+        return !mayBeInTransaction(member)
+                || beginnings(member).stream()
+                        .flatMap(this::selfCalls)
+                        .anyMatch(link -> !mayBeInTransaction(link.caller()));
+    }
+
     /** Whether each way to a member passes a method that begins a transaction, and that passes a test. */
     boolean isOnlyInTransactions(Member member, Predicate<Member> test) {
         return nearest(
@@ -178,6 +186,11 @@ public final class WorkerFacts {
      * Returns what a worker must do when its statement finds no row. The check judges that only once the SQL is right.
      */
     String afterRejection(Finding statement, Member member) {
+        return (dropsCount(statement, member) ? "Let the worker test its count. " : "")
+                + "If it finds no row, stop this job, and commit nothing for it.";
+    }
+
+    boolean dropsCount(Finding statement, Member member) {
         BodySyntax syntax = graph.body(member).syntax();
         Span at = new Span(statement.start(), statement.start());
         boolean isDropped = member.hasBody()
@@ -189,8 +202,7 @@ public final class WorkerFacts {
         boolean isIgnored = !transactions.callee(member).result().equals("void")
                 && transactions.links().to(member).stream()
                         .anyMatch(link -> !graph.body(link.caller()).syntax().isUsed(link.call()));
-        return (isDropped || isIgnored ? "Let the worker test its count. " : "")
-                + "If it finds no row, stop this job, and commit nothing for it.";
+        return isDropped || isIgnored;
     }
 
     /** Whether a timer runs a member, and none of its callers claims a job or has a claim. */
@@ -267,12 +279,16 @@ public final class WorkerFacts {
     }
 
     private boolean bypassesProxy(Member method) {
-        return transactions.spring().advice(method).transaction().isPresent()
-                && transactions.links().to(method).stream()
-                        .anyMatch(link -> link.caller().in().isSame(method.in())
-                                && Trees.isThis(graph.body(link.caller()).receiver(link.call())))
-                && transactions.links().to(method).stream()
-                        .allMatch(link -> link.caller().in().isSame(method.in()));
+        long own = selfCalls(method).count();
+        return own > 0 && own == transactions.links().to(method).size();
+    }
+
+    private Stream<Links.Link> selfCalls(Member method) {
+        return transactions.links().to(method).stream()
+                .filter(link ->
+                        transactions.spring().advice(method).transaction().isPresent()
+                                && link.caller().in().isSame(method.in())
+                                && Trees.isThis(graph.body(link.caller()).receiver(link.call())));
     }
 
     /** Returns the first method that passes a test on each way up from a member, which may be that member. */
