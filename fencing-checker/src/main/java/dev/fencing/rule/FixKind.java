@@ -44,6 +44,7 @@ public enum FixKind {
     /** The worker must leave its job after a rejected write. */
     STOP_JOB;
 
+    /** Whether other code has to change. */
     public boolean isElsewhere() {
         return this == MEND_WORKER || this == MEND_OTHERS;
     }

@@ -211,7 +211,7 @@ public final class ClaimEntityCheck {
         for (Claimed each : claimed) {
             for (Span site : changes.dirtyIn(member, each.entity()).keySet()) {
                 if (!isProved(
-                        fixes(member, site, JobEntityFixes.DIRTY_CHECK, each.table()),
+                        writeAt(member, site, JobEntityWrite.DIRTY_CHECK, each.table()),
                         changes.at(member, site),
                         rules,
                         findings)) {
@@ -223,28 +223,29 @@ public final class ClaimEntityCheck {
     }
 
     private boolean isProved(
-            JobEntityFixes fixes,
+            JobEntityWrite write,
             Optional<HeldRows.Outcome<RowStatement>> outcome,
             RowStatementCheck rules,
             FileFindings findings) {
-        Member member = fixes.at().member();
+        Member member = write.member();
+        JobEntityFixes fixes = new JobEntityFixes(write, declarations);
         if (outcome.isEmpty() || outcome.get().gap().isPresent()) {
             // The finding may be allowed, and no other statement can rely on SQL that is not known.
             if (outcome.flatMap(HeldRows.Outcome::gap).filter(Gap::lowersEpoch).isEmpty()
                     || !JobCode.isNonJobWriter(member)) {
                 protocols.addUnread(
-                        Optional.of(fixes.table().name().toString()),
+                        Optional.of(write.table().name().toString()),
                         member.in().file().path());
             }
             report(
                     outcome.flatMap(HeldRows.Outcome::gap).map(fixes::of).orElseGet(fixes::ofUnchecked),
-                    fixes,
+                    write,
                     findings);
             return false;
         }
         Optional<Finding> error =
-                rules.checkChange(member, fixes.at().span(), outcome.get().found(), fixes, findings);
-        error.ifPresent(each -> report(each, fixes, findings));
+                rules.checkChange(member, write.at().span(), outcome.get().found(), fixes, findings);
+        error.ifPresent(each -> report(each, write, findings));
         return error.isEmpty();
     }
 
@@ -288,15 +289,15 @@ public final class ClaimEntityCheck {
         }
         for (ClaimTable table :
                 generated.changedBy(at, use).map(this::claimTable).toList()) {
-            JobEntityFixes fixes = fixes(at.member(), use.at(), method, table);
+            JobEntityWrite write = writeAt(at.member(), use.at(), method, table);
             CheckResult purge = mayBePurge(use, table) ? rules.checkPurge(at.member(), use.at()) : CheckResult.empty();
             if (purge.findings().isEmpty() && !purge.sites().isEmpty()) {
                 purge.sites().forEach(findings::add);
             } else if (purge.findings().stream().anyMatch(each -> each.fixKind().isElsewhere())) {
-                report(fixes.besideWrongWorker(), fixes, findings);
+                report(new JobEntityFixes(write, declarations).besideWrongWorker(), write, findings);
             } else {
                 isProved(
-                        fixes,
+                        write,
                         mayBeOfLockedEntity(at, table)
                                 ? changes.at(at.member(), at.at().span())
                                 : Optional.empty(),
@@ -332,23 +333,23 @@ public final class ClaimEntityCheck {
         return declarations.claim(table.name()).orElseThrow();
     }
 
-    private JobEntityFixes fixes(Member member, Span at, String write, ClaimTable table) {
+    private JobEntityWrite writeAt(Member member, Span at, String kind, ClaimTable table) {
         Optional<Entity> mapped = claimed.stream()
                 .filter(each -> each.table().equals(table))
                 .map(Claimed::entity)
                 .findFirst();
-        return new JobEntityFixes(facts, declarations, changes, new Position(member, at), write, table, mapped);
+        return new JobEntityWrite(facts, changes, new Position(member, at), kind, table, mapped);
     }
 
-    private static void report(Finding finding, JobEntityFixes fixes, FileFindings findings) {
-        Member member = fixes.at().member();
-        if (fixes.claims()) {
+    private static void report(Finding finding, JobEntityWrite write, FileFindings findings) {
+        Member member = write.member();
+        if (write.claims()) {
             // This is the reason why the method seems to claim nothing.
             member.method().annotations().forEach(each -> findings.withdraw(finding.rule(), each.span()));
         }
         WriteSite site = new WriteSite(
-                fixes.table().name().toString(),
-                fixes.write(),
+                write.table().name().toString(),
+                write.kind(),
                 finding.path(),
                 finding.start(),
                 WriteSite.Status.VIOLATING,
