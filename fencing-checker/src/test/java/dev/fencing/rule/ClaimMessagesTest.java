@@ -98,9 +98,11 @@ final class ClaimMessagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TRUNCATE locks", "REPLACE INTO locks (name, epoch) VALUES (:n, 1)"})
-    void fixExplainsThatDiscardingRowsRestartsEpochs(String sql) {
-        assertThat(fix(sql)).contains("restarts their epochs").doesNotContain("AND");
-        assertThat(findings(sql).get(0).message()).doesNotContain("AND");
+    void messageExplainsThatDiscardingRowsRestartsEpochs(String sql) {
+        assertThat(fix(sql)).contains("Update the rows").doesNotContain("AND");
+        assertThat(findings(sql).get(0).message())
+                .contains("restarts their epochs")
+                .doesNotContain("AND");
     }
 
     @Test

@@ -58,7 +58,7 @@ public final class RowGaps {
     /** {@code isInTransaction} is false for a load that only shares a web request with the lock, or is not certain. */
     public static Gap loadedBefore(Position at, boolean isInTransaction) {
         return gap(
-                "the job may have been loaded at " + at.describe() + ", and the lock does not refresh it",
+                "the job may have been loaded at " + at.describe() + ", before the lock, which does not refresh it",
                 isInTransaction
                         ? "Move that load behind the lock."
                         : "Test and change the job with one update query instead, because that does not depend on loaded entities.");

@@ -58,7 +58,8 @@ public record JobRowQuery(Select select, TableSource source, ClaimTable table) {
         } else if (locks.stream().anyMatch(lock -> lock.mode() == LockClause.Mode.KEY_SHARE)) {
             return Optional.of("uses FOR KEY SHARE, which does not block a takeover");
         } else if (isLocked && (counts() || !isPlainRoot())) {
-            return Optional.of("does not lock the job in time, because of DISTINCT, COUNT or a join");
+            return Optional.of(
+                    "does not lock the job in time, because of DISTINCT, COUNT, an outer join or another entity before it");
         }
         boolean locksRow = locks.size() == 1
                 && locks.get(0).complete()

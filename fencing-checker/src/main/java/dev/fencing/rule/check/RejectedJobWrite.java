@@ -115,7 +115,12 @@ record RejectedJobWrite(
                 : protocol.missingTest(moves);
         Diagnostic fixed = corrected(plain, false, statusTest);
         if (!hasCallers()) {
-            fixed = origin.canReplaceStatement() ? fixed : ClaimMessages.orUnclaimed(table, write, fixed, wording);
+            // Nothing shows who runs a script, and a reaper would match no row with a worker's epoch.
+            boolean mayReap =
+                    ClaimWrites.clearsLease(target, write) && fixed.advice().kind() != FixKind.ALLOW_WRITE;
+            fixed = origin.canReplaceStatement() && !mayReap
+                    ? fixed
+                    : ClaimMessages.orUnclaimed(table, write, fixed, wording);
             return mayBeRequest
                     ? ClaimMessages.orNonJobWriter(table, fixed)
                     : ClaimMessages.orCancellation(table, write, fixed, wording);

@@ -203,8 +203,8 @@ public final class ClaimMessages {
         if (ClaimWrites.discardsRows(write)) {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
-                    problem,
-                    "Removing or replacing rows restarts their epochs. Keep the rows, and claim or release them with UPDATE.");
+                    problem + " Removing or replacing rows restarts their epochs.",
+                    "Update the rows instead.");
         }
         String onlyFree = "AND (" + free(table, write, wording) + ")";
         if (ClaimWrites.isByNonHolder(table, write)) {

@@ -180,6 +180,10 @@ public final class ClaimWrites {
         return assignedValues(write, table.statusColumn()).anyMatch(value -> value.has(TokenKind.PARAMETER));
     }
 
+    public static boolean clearsLease(ClaimTable table, Write write) {
+        return assignedValues(write, table.leaseColumn()).anyMatch(value -> value.is(0, "NULL"));
+    }
+
     static boolean setsNumericStatus(ClaimTable table, Write write) {
         return assignedValues(write, table.statusColumn())
                 .anyMatch(value -> value.asWritten().matches("-?\\d+"));

@@ -3,6 +3,7 @@ package dev.fencing.driver.find;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.report.Lines;
+import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JobStep;
 import dev.fencing.rule.Rule;
@@ -18,12 +19,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Collects the statements that the report draws for a claim table. */
-record DrawnSteps(Protocols protocols, ProtocolView view, Map<LoadedModule, ProgramCheck.Found> found) {
+record DrawnSteps(Protocols protocols, ProtocolView view, Map<LoadedModule, CheckResult> found) {
 
     DeclaredSteps of(ClaimTable table) {
         List<JobStep> steps = new ArrayList<>(ProtocolSteps.of(protocols, table));
         Map<String, Lines> lines = new HashMap<>();
-        found.forEach((module, own) -> own.result().findings().stream()
+        found.forEach((module, own) -> own.findings().stream()
                 .filter(each -> each.rule() == Rule.UnfencedAcknowledgement || each.rule() == Rule.UnfencedClaim)
                 .filter(each -> each.table().orElse("").equals(table.name().toString()))
                 .forEach(each -> {

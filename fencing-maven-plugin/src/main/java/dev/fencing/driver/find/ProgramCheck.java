@@ -129,7 +129,9 @@ public final class ProgramCheck {
 
     /** Returns the statements of the claim tables that the last run has seen. */
     public List<JobStep> steps(Map<LoadedModule, Found> found) {
-        DrawnSteps steps = new DrawnSteps(last.orElseThrow(), new ProtocolView(program, group), found);
+        Map<LoadedModule, CheckResult> results = new LinkedHashMap<>();
+        found.forEach((module, own) -> results.put(module, own.result()));
+        DrawnSteps steps = new DrawnSteps(last.orElseThrow(), new ProtocolView(program, group), results);
         return declarations.claims().stream()
                 .map(steps::of)
                 .filter(each -> !each.steps().isEmpty())

@@ -278,7 +278,7 @@ final class JobEntityFixes {
 
     private String subject() {
         return write.kind().equals(JobEntityWrite.DIRTY_CHECK)
-                ? "This changes a managed " + write.entity()
+                ? "This changes a managed " + write.entity() + " in " + table.name()
                 : write.kind() + " writes the claim table " + table.name();
     }
 
