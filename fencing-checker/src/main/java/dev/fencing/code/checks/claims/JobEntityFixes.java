@@ -144,7 +144,12 @@ final class JobEntityFixes {
         Finding found = finding(
                 message,
                 Stream.concat(Stream.of(finder.map(JobEntityFixes::lock).orElse(gap.fix())), rest.stream())
-                        .collect(Collectors.joining(" ")),
+                                .collect(Collectors.joining(" "))
+                        + (rest.isEmpty() && write.hasVersion()
+                                ? " If @Version makes this write safe, "
+                                        + ClaimMessages.allowance(table, Wording.PLAIN)
+                                                .text(PathMessages.language(member))
+                                : ""),
                 FixKind.OTHER);
         // One annotation mends every method that lacks nothing else.
         List<Causality.Prerequisite> shared =

@@ -10,6 +10,7 @@ import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.table.ClaimTable;
@@ -100,6 +101,13 @@ record JobEntityWrite(
 
     boolean changesEpoch() {
         return assigns(table.epochColumn());
+    }
+
+    boolean hasVersion() {
+        return mapped.stream()
+                .flatMap(each -> graph().module().hierarchy(each.in()).stream())
+                .flatMap(ProgramIndex.Known::fields)
+                .anyMatch(each -> Trees.hasAnnotation(each.field().annotations(), "Version"));
     }
 
     boolean assigns(String column) {
