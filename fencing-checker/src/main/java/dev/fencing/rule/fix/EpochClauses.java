@@ -72,46 +72,41 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         List<List<Edit>> candidates = new ArrayList<>();
         comparison(condition).ifPresent(edit -> candidates.add(List.of(edit)));
         wrongEpoch.filter(c -> isWithin(c, condition)).ifPresent(c -> candidates.add(List.of(Edits.replace(c, epoch))));
-        misplacedOr(condition)
-                .ifPresent(or -> comparison(condition).ifPresent(edit -> candidates.add(List.of(or, edit))));
+
         candidates.add(and(condition, predicate));
         return candidates;
     }
 
     /**
-     * Replaces the OR of {@code id = ? OR epoch < ?} by AND. Appending the predicate would satisfy the proof, but leave
-     * a statement that changes every row.
+     * Turns {@code a OR b OR epoch < ?} into {@code (a OR b) AND epoch < ?}. The comparison must be the first or the
+     * last branch, so that the parameters keep their order.
      */
-    private Optional<Edit> misplacedOr(Tokens condition) {
+    List<List<Edit>> withoutOr(Tokens condition) {
         int from = layout.indexAt(condition.start());
         int to = from + condition.size();
-        List<Integer> ors =
-                layout.indexesOf("OR").stream().filter(i -> from < i && i < to).toList();
-        if (ors.size() != 1
-                || IntStream.range(from, to)
-                                .filter(i -> layout.isNamed(i, epochColumn))
-                                .count()
-                        != 1) {
-            return Optional.empty();
+        List<Integer> ors = layout.indexesOf("OR").stream()
+                .filter(i -> from < i && i < to - 1)
+                .toList();
+        List<Integer> epochs = IntStream.range(from, to)
+                .filter(i -> layout.isNamed(i, epochColumn))
+                .boxed()
+                .toList();
+        Optional<Edit> comparison = comparison(condition);
+        if (ors.isEmpty() || epochs.size() != 1 || comparison.isEmpty()) {
+            return List.of();
         }
-        int or = ors.get(0);
-        return (isOnlyComparison(from, or) && selectsRows(or + 1))
-                        || (selectsRows(from) && isOnlyComparison(or + 1, to))
-                ? Optional.of(Edits.replace(layout.tokens().part(or, or + 1), "AND"))
-                : Optional.empty();
-    }
-
-    /** A branch such as {@code :epoch IS NULL} bypasses the fence instead, and would match no row after an AND. */
-    private boolean selectsRows(int start) {
-        int column = layout.tokens().is(start + 1, ".") ? start + 2 : start;
-        return layout.tokens().isAny(column + 1, "=", "IN")
-                && layout.tokens().get(column).isName()
-                && (layout.isParameter(column + 2) || layout.tokens().is(column + 2, "("));
-    }
-
-    private boolean isOnlyComparison(int from, int to) {
-        return !layout.has(from, to, "AND")
-                && comparison(layout.tokens().part(from, to)).isPresent();
+        boolean isFirst = epochs.get(0) < ors.get(0);
+        int or = ors.get(isFirst ? 0 : ors.size() - 1);
+        List<Edit> edits = new ArrayList<>(List.of(
+                comparison.get(), Edits.replace(layout.tokens().part(or, or + 1), "AND")));
+        if (ors.size() > 1) {
+            Tokens rows =
+                    isFirst ? layout.tokens().part(or + 1, to) : layout.tokens().part(from, or);
+            edits.addAll(List.of(Edits.insert(rows.start(), "("), Edits.insert(rows.end(), ")")));
+        }
+        boolean isWholeBranch =
+                isFirst ? !layout.has(from, or, "AND") : epochs.get(0) > or && !layout.has(or, to, "AND");
+        return isWholeBranch ? List.of(edits) : List.of();
     }
 
     /**

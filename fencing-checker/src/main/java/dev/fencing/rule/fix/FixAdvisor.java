@@ -12,6 +12,7 @@ import dev.fencing.rule.message.Advice;
 import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
+import dev.fencing.rule.message.MisplacedOr;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.syntax.BooleanExpression;
@@ -47,11 +48,14 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             Predicate<Write.ToTable> isFenced) {
         FencedTable renamed = target.rename(table);
         if (!origin.canReplaceStatement()) {
-            return withAdditions(diagnostic, Additions.to(write, renamed, verdict, origin, wording));
+            return withAdditions(
+                    diagnostic, renamed.epochColumn(), Additions.to(write, renamed, verdict, origin, wording));
         }
         return withoutClaim(table.name())
                 .map(diagnostic::withAdvice)
                 .or(() -> withVerifiedFix(diagnostic, Fixes.of(write, renamed, verdict, origin, dialect()), isFenced))
+                .or(() -> withoutOr(diagnostic, renamed.epochColumn(), Fixes.operator(table))
+                        .filter(any -> diagnostic.rule() == Rule.MissingEpochPredicate))
                 .orElseGet(() -> withEpochParameter(diagnostic));
     }
 
@@ -77,7 +81,10 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             return diagnostic;
         }
         if (!origin.canReplaceStatement()) {
-            return withAdditions(diagnostic, Additions.to(write, table, isClaim, origin, wording, counters, also));
+            return withAdditions(
+                    diagnostic,
+                    table.epochColumn(),
+                    Additions.to(write, table, isClaim, origin, wording, counters, also));
         }
         Supplier<Optional<Diagnostic>> corrected = () -> withVerifiedFix(
                 diagnostic,
@@ -90,6 +97,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
                 : withoutClaim(table.name())
                         .map(diagnostic::withAdvice)
                         .or(corrected)
+                        .or(() -> withoutOr(diagnostic, table.epochColumn(), "="))
                         .orElseGet(() -> withEpochParameter(diagnostic));
     }
 
@@ -140,17 +148,25 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
                 : diagnostic;
     }
 
+    private Optional<Diagnostic> withoutOr(Diagnostic diagnostic, String epochColumn, String operator) {
+        return Optional.of(new MisplacedOr(epochColumn))
+                .filter(or -> or.isIn(write))
+                .map(or -> withEpochParameter(
+                        diagnostic.withAdvice(or.fix(operator, wording).withEpoch(origin.placeholder()))));
+    }
+
     private Optional<Diagnostic> withVerifiedFix(
             Diagnostic diagnostic, List<List<Edit>> candidates, Predicate<Write.ToTable> isCorrect) {
         return VerifiedFix.of(write, step.statement().tokens(), candidates, dialect(), wording, isCorrect)
                 .map(fix -> diagnostic.withStatement(fix.statement(), fix.edits()));
     }
 
-    private Diagnostic withAdditions(Diagnostic diagnostic, Optional<String> additions) {
+    private Diagnostic withAdditions(Diagnostic diagnostic, String epochColumn, Optional<String> additions) {
         // The text must be the same with and without an OR until the variants are merged, or fingerprints would change.
         boolean hasOr = diagnostic.rule() == Rule.MissingEpochPredicate
-                && Condition.partsOf(write).stream()
-                        .anyMatch(part -> BooleanExpression.of(part, false) instanceof BooleanExpression.Or);
+                && (new MisplacedOr(epochColumn).isIn(write)
+                        || Condition.partsOf(write).stream()
+                                .anyMatch(part -> BooleanExpression.of(part, false) instanceof BooleanExpression.Or));
         return diagnostic.withAdvice(additions
                 .map(Advice::of)
                 .map(advice -> hasOr ? advice.as(FixKind.ADD_BESIDE_OR) : advice)

@@ -5,6 +5,7 @@ import dev.fencing.rule.Edit;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.message.ClaimWrites;
+import dev.fencing.rule.message.MisplacedOr;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
@@ -49,11 +50,11 @@ final class Fixes {
             return List.of();
         }
         StatementLayout layout = StatementLayout.of(write.at());
-        String operator = table.comparison() == Comparison.STRICT ? "<" : "<=";
+
         Optional<Tokens> wrongEpoch =
                 verdict instanceof Verdict.NotFromClaim other ? Optional.of(other.value()) : Optional.empty();
         Fixes fixes = new Fixes(
-                new EpochClauses(layout, table.epochColumn(), operator, wrongEpoch),
+                new EpochClauses(layout, table.epochColumn(), operator(table), wrongEpoch),
                 dialect,
                 origin.qualifiesColumns());
         boolean conditionIsFenced = verdict instanceof Verdict.NotAdvanced;
@@ -136,6 +137,12 @@ final class Fixes {
         if (!(write instanceof Write.UpdateOrDelete change)) {
             return List.of();
         }
+        if (new MisplacedOr(clauses.epochColumn()).isIn(write)) {
+            return change.condition().parts().stream()
+                    .filter(part -> layout.precedes("WHERE", part))
+                    .flatMap(where -> clauses.withoutOr(where).stream())
+                    .toList();
+        }
         OptionalInt whereOffset = OptionalInt.empty();
         if (canAddWhere(change.others())) {
             whereOffset = write instanceof Write.Update update
@@ -160,6 +167,10 @@ final class Fixes {
     static String nameOf(Target target) {
         Tokens written = target.written();
         return target.alias().orElse(written.get(written.size() - 1).value());
+    }
+
+    static String operator(FencedTable table) {
+        return table.comparison() == Comparison.STRICT ? "<" : "<=";
     }
 
     private OptionalInt whereOffsetAfter(Target target) {

@@ -89,9 +89,10 @@ public final class ClaimWrites {
 
     /** Whether it compares the epoch, but beside an OR. One more comparison would leave the key optional. */
     public static boolean comparesBesideOr(ClaimTable table, Write write) {
-        return Condition.partsOf(write).stream()
-                .anyMatch(part -> mentions(part, table.epochColumn())
-                        && BooleanExpression.of(part, false) instanceof BooleanExpression.Or);
+        return new MisplacedOr(table.epochColumn()).isIn(write)
+                || Condition.partsOf(write).stream()
+                        .anyMatch(part -> mentions(part, table.epochColumn())
+                                && BooleanExpression.of(part, false) instanceof BooleanExpression.Or);
     }
 
     /** Whether it takes its job in any state, which no claim does. */
