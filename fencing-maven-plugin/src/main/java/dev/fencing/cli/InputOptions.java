@@ -93,6 +93,9 @@ final class InputOptions {
             description = "Java version of the sources (default: any that parses).")
     Optional<Integer> release = Optional.empty();
 
+    /** Files that a command has found. Unlike a named file, one of an unknown kind is not taken for SQL. */
+    final List<Path> discovered = new ArrayList<>();
+
     /** Returns the configuration for a run in a working directory. */
     CheckConfig config(Path folder) {
         if (paths.isEmpty() && resources.isEmpty()) {
@@ -154,7 +157,7 @@ final class InputOptions {
                 paths,
                 List.of(),
                 List.of(),
-                List.of(),
+                discovered,
                 project.withClasses(libraries(folder), false),
                 new TableIndexes(List.of(), libraries(folder)),
                 dialect,

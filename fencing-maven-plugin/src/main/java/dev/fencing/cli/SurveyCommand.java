@@ -6,7 +6,6 @@ import dev.fencing.driver.SurveyRun;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -57,25 +56,33 @@ final class SurveyCommand implements Callable<Integer> {
     /** Replaces a project's folder with its parts, because a test's helper would be taken for a claim or a writer. */
     private List<String> withoutTests(String name) throws IOException {
         Path path = Locations.resolved("path", name, folder);
-        if (name.isBlank() || !Files.isDirectory(path)) {
-            return List.of(name);
-        } else if (path.endsWith("src") && Files.isDirectory(path.resolve("main"))) {
-            return List.of(path.resolve("main").toString());
-        } else if (mainFolders(path).stream()
-                .noneMatch(main -> Files.isDirectory(Path.of(main).resolveSibling("test")))) {
+        if (name.isBlank() || !Files.isDirectory(path) || !hasTests(path)) {
             return List.of(name);
         }
         List<String> parts = new ArrayList<>();
         try (Stream<Path> children = Files.list(path)) {
             for (Path child : children.sorted().toList()) {
-                if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)
-                        ? !isOfTool(child)
-                        : child.toString().endsWith(".sql")) {
-                    parts.addAll(withoutTests(child.toString()));
+                if (!Files.isDirectory(child)) {
+                    input.discovered.add(child);
+                } else if (!isOfTests(child) && !isOfTool(child)) {
+                    parts.addAll(
+                            Files.isSymbolicLink(child) ? List.of(child.toString()) : withoutTests(child.toString()));
                 }
             }
         }
         return parts;
+    }
+
+    private static boolean hasTests(Path directory) throws IOException {
+        return isOfTests(directory.resolve("test"))
+                || mainFolders(directory).stream()
+                        .anyMatch(main -> isOfTests(Path.of(main).resolveSibling("test")));
+    }
+
+    private static boolean isOfTests(Path directory) {
+        return directory.endsWith("src/test")
+                && Files.isDirectory(directory)
+                && Files.isDirectory(directory.resolveSibling("main"));
     }
 
     private static boolean isOfTool(Path directory) {

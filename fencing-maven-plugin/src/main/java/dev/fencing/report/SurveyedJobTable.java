@@ -186,7 +186,7 @@ public record SurveyedJobTable(
                     "let the claim method return each job with the value that it has stored: in an attribute of its entity, or in a record component with @FencingEpoch");
         }
         lines.add("declare: " + declaration());
-        lines.add("put that on the table's entity, or on any other class");
+        lines.add("put that on the table's entity, or on any other class, and import dev.fencing.annotations.*");
         if (!table.hasStatus()) {
             lines.add(
                     "Its statusColumn is \"-\" because the claim stores no fixed status: a job is held while its lease runs.");

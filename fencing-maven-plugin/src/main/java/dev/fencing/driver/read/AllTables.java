@@ -49,6 +49,12 @@ public final class AllTables {
                 .forEach(table -> names.add(table.name().name()));
         Set<String> dropped = new HashSet<>();
         Set<String> inCode = new HashSet<>();
+        Set<String> mapped = program.sources()
+                .mappedTables()
+                .map(TableName::name)
+                .filter(name -> name.contains("_"))
+                .map(name -> name.replace("_", ""))
+                .collect(Collectors.toSet());
         for (LoadedModule module : build.inGroup(program.tableGroup())) {
             Step.textsOf(module.inputs().histories())
                     .flatMap(each -> found(each.text().chars()))
@@ -63,20 +69,13 @@ public final class AllTables {
             module.inputs()
                     .texts()
                     .forEach((path, text) -> found(text)
-                            .filter(found -> !isDrop(found))
+                            .filter(found -> !isDrop(found) && (path.endsWith(".sql") || !namesEntity(found, mapped)))
                             .map(AllTables::name)
                             .forEach((path.endsWith(".sql") ? names : inCode)::add));
         }
         // A table that the code still writes may be created in another way.
         names.removeAll(dropped);
-        // In JPQL, UPDATE LabelJob names an entity, and must not hide its table label_job.
-        Set<String> mapped = program.sources()
-                .mappedTables()
-                .map(TableName::name)
-                .filter(name -> name.contains("_"))
-                .map(name -> name.replace("_", ""))
-                .collect(Collectors.toSet());
-        inCode.stream().filter(name -> !mapped.contains(name)).forEach(names::add);
+        names.addAll(inCode);
         // Of an entity's possible names, take the one in the SQL, or else the one in snake case.
         Set<String> known =
                 names.stream().map(name -> name.replace("_", "")).collect(Collectors.toCollection(HashSet::new));
@@ -86,7 +85,6 @@ public final class AllTables {
                 .sorted(Comparator.comparing(String::length).reversed())
                 .filter(name -> known.add(name.replace("_", "")))
                 .forEach(names::add);
-        names.addAll(inCode);
         // Without any table, the check would not read the code, and find no job.
         names.add(LeaseTable.DEFAULT_NAME);
         return new Declarations(
@@ -111,7 +109,18 @@ public final class AllTables {
     }
 
     private static String name(MatchResult found) {
-        return found.group(found.start(1) < 0 ? 2 : 1).toLowerCase(Locale.ROOT);
+        return written(found).toLowerCase(Locale.ROOT);
+    }
+
+    private static String written(MatchResult found) {
+        return found.group(found.start(1) < 0 ? 2 : 1);
+    }
+
+    /** In JPQL, {@code UPDATE LabelJob} names an entity, whose table is {@code label_job}. */
+    private static boolean namesEntity(MatchResult found, Set<String> mapped) {
+        return mapped.contains(name(found))
+                && written(found).matches("[A-Z].*[a-z].*")
+                && found.group().matches("(?is)(?:update|delete|insert).*");
     }
 
     private static boolean isDrop(MatchResult found) {
