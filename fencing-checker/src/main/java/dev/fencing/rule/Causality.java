@@ -74,6 +74,7 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
                     Kind.STATUSES.of(table), Kind.WORKER.of(table), Kind.STATEMENTS.of(table), Kind.STATEMENTS.of("")));
         }
         return switch (finding.rule()) {
+            // Until the held statuses are right, the fix of any other statement would test the wrong ones.
             case UnfencedClaim, UnfencedAcknowledgement ->
                 new Causality(List.of(Kind.STATEMENTS.of(table)), List.of(Kind.STATUSES.of(table)));
             case UnverifiableSql, UnverifiableWrite, UnparsableSql, UnreadInput ->

@@ -136,7 +136,9 @@ public final class ConsoleReport {
             } else if (group.get(0).equals(finding)) {
                 List<ReportedFinding> others = group.subList(1, group.size());
                 messages.add(new Message(
-                        level, text(finding) + "\n  " + (ofCause.isEmpty() ? repeats(others) : elsewhere(others))));
+                        level,
+                        text(finding) + "\n  " + (ofCause.isEmpty() ? repeats(others) : elsewhere(others))
+                                + related(others)));
             }
         }
         return messages;
@@ -229,12 +231,19 @@ public final class ConsoleReport {
                 .remedy()
                 .ifPresent(fix -> text.append("\n  fix: ")
                         .append(Printable.clean(fix).strip().replace("\n", "\n       ")));
-        reported.followers().stream()
+        return text + related(List.of(reported));
+    }
+
+    private static String related(List<ReportedFinding> causes) {
+        List<ReportedFinding> followers =
+                causes.stream().flatMap(each -> each.followers().stream()).toList();
+        StringBuilder text = new StringBuilder();
+        followers.stream()
                 .limit(MAX_LISTED)
                 .forEach(each -> text.append("\n  related: ")
                         .append(oneLine(each.place() + ": " + FollowingFindings.label(each) + ".")));
-        if (reported.followers().size() > MAX_LISTED) {
-            text.append("\n  related: ").append(Counted.of(reported.followers().size() - MAX_LISTED, "more place"));
+        if (followers.size() > MAX_LISTED) {
+            text.append("\n  related: ").append(Counted.of(followers.size() - MAX_LISTED, "more place"));
         }
         return text.toString();
     }

@@ -32,7 +32,10 @@ record FindingRow(
         String legacyFingerprint,
         List<CallChain> chains,
         List<CallChain.Call> related,
-        List<Offer> offers) {
+        List<Offer> offers,
+        List<Follower> followers) {
+    /** A finding that only follows from this one. */
+    record Follower(String path, int line, Rule rule) {}
 
     static final Comparator<FindingRow> BY_POSITION = Comparator.comparing(FindingRow::path)
             .thenComparingInt(FindingRow::line)
@@ -81,6 +84,10 @@ record FindingRow(
                 reported.offers().stream()
                         .map(each -> new Offer(
                                 each.premise(), paths.apply(each.path()), each.line(), each.fact(), each.advice()))
+                        .toList(),
+                reported.followers().stream()
+                        .map(each -> new Follower(
+                                paths.apply(each.finding().path()), each.place().line(), each.rule()))
                         .toList());
     }
 

@@ -1,10 +1,12 @@
 package dev.fencing.report;
 
+import dev.fencing.rule.Rule;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -14,14 +16,17 @@ public final class JUnitReport {
 
     private JUnitReport() {}
 
+    private record Failure(String path, Rule rule, String position, String message) {}
+
     public static String of(Report report) {
         return of(BuildReport.of(report, ""));
     }
 
     public static String of(BuildReport report) {
-        Map<String, List<FindingRow>> files = report.findings().stream()
+        Map<String, List<Failure>> files = report.findings().stream()
                 .filter(row -> !row.baselined())
-                .collect(Collectors.groupingBy(FindingRow::path, TreeMap::new, Collectors.toList()));
+                .flatMap(JUnitReport::failures)
+                .collect(Collectors.groupingBy(Failure::path, TreeMap::new, Collectors.toList()));
         report.writes().forEach(group -> files.putIfAbsent(group.path(), List.of()));
         StringWriter text = new StringWriter();
         try {
@@ -35,7 +40,7 @@ public final class JUnitReport {
                     "failures",
                     Long.toString(
                             files.values().stream().filter(f -> !f.isEmpty()).count()));
-            for (Map.Entry<String, List<FindingRow>> file : files.entrySet()) {
+            for (Map.Entry<String, List<Failure>> file : files.entrySet()) {
                 file(xml, file.getKey(), file.getValue());
             }
             for (ModuleReport module : report.unchecked()) {
@@ -52,9 +57,22 @@ public final class JUnitReport {
         return text + "\n";
     }
 
-    private static void file(XMLStreamWriter xml, String path, List<FindingRow> findings) throws XMLStreamException {
+    /** This format has no related places, and a file with an unproved write must not pass. */
+    private static Stream<Failure> failures(FindingRow row) {
+        return Stream.concat(
+                Stream.of(new Failure(row.path(), row.rule(), row.position(), row.message())),
+                row.followers().stream()
+                        .filter(each -> !each.path().equals(row.path()))
+                        .map(each -> new Failure(
+                                each.path(),
+                                each.rule(),
+                                Printable.clean(each.path()) + ":" + each.line(),
+                                "This follows from the finding at " + row.position() + ".")));
+    }
+
+    private static void file(XMLStreamWriter xml, String path, List<Failure> findings) throws XMLStreamException {
         startTestCase(xml, path);
-        for (FindingRow finding : findings) {
+        for (Failure finding : findings) {
             xml.writeStartElement("failure");
             xml.writeAttribute("type", finding.rule().id());
             xml.writeAttribute("message", finding.message());
