@@ -115,31 +115,35 @@ record RejectedJobWrite(
                 : protocol.missingTest(moves);
         Diagnostic fixed = corrected(plain, false, statusTest);
         if (!hasCallers()) {
-            // Nothing shows who runs a script, and a reaper would match no row with a worker's epoch.
-            boolean mayReap =
-                    ClaimWrites.clearsLease(target, write) && fixed.advice().kind() != FixKind.ALLOW_WRITE;
-            fixed = origin.canReplaceStatement() && !mayReap
-                    ? fixed
-                    : ClaimMessages.orUnclaimed(table, write, fixed, wording);
-            return mayBeRequest
-                    ? ClaimMessages.orNonJobWriter(table, fixed)
-                    : ClaimMessages.orCancellation(table, write, fixed, wording);
+            return inScript(fixed, mayBeRequest);
         }
         Diagnostic both = orOperator(fixed, mayBeRequest);
-        if (hasOneText()) {
-            return orOwnColumn(
-                    ClaimWrites.cancels(write)
-                                    && !ClaimWrites.hasNoCondition(write)
-                                    && ClaimWrites.isByNonHolder(target, write)
-                            ? ofCancel(plain, mayBeRequest)
-                            : CallerFixes.orReaper(
-                                    ClaimWrites.isByNonHolder(target, write) ? both.fixedBy(FixKind.SELECT_JOBS) : both,
-                                    table,
-                                    write,
-                                    wording));
+        if (!hasOneText()) {
+            return ClaimMessages.orUnclaimed(
+                    table,
+                    write,
+                    mayBeRequest ? both : ClaimMessages.orCancellation(table, write, both, wording),
+                    wording);
         }
-        return ClaimMessages.orUnclaimed(
-                table, write, mayBeRequest ? both : ClaimMessages.orCancellation(table, write, both, wording), wording);
+        boolean isByNonHolder = ClaimWrites.isByNonHolder(target, write);
+        if (isByNonHolder && ClaimWrites.cancels(write) && !ClaimWrites.hasNoCondition(write)) {
+            return orOwnColumn(ofCancel(plain, mayBeRequest));
+        }
+        return orOwnColumn(
+                CallerFixes.orReaper(isByNonHolder ? both.fixedBy(FixKind.SELECT_JOBS) : both, table, write, wording));
+    }
+
+    /** Nothing shows who runs a script, and a reaper would match no row with a worker's epoch. */
+    private Diagnostic inScript(Diagnostic ofWorker, boolean mayBeRequest) {
+        Write write = declared.write();
+        boolean mayReap =
+                ClaimWrites.clearsLease(target, write) && ofWorker.advice().kind() != FixKind.ALLOW_WRITE;
+        Diagnostic fixed = origin.canReplaceStatement() && !mayReap
+                ? ofWorker
+                : ClaimMessages.orUnclaimed(protocol.table(), write, ofWorker, declared.wording());
+        return mayBeRequest
+                ? ClaimMessages.orNonJobWriter(protocol.table(), fixed)
+                : ClaimMessages.orCancellation(protocol.table(), write, fixed, declared.wording());
     }
 
     /** An upsert that enqueues has no epoch, and a condition on it would drop the request for a job that is held. */
@@ -179,26 +183,22 @@ record RejectedJobWrite(
                     .fixedBy(FixKind.SELECT_JOBS));
         } else if (ClaimWrites.sweeps(target, write)) {
             return Optional.of(ofSweep(plain, mayBeRequest));
-        } else if (omitsKey && !target.hasTicket()) {
-            String columns = Stream.concat(target.declaredKey().stream(), Stream.of(target.epochColumn()))
-                    .map(declared.wording()::column)
-                    .collect(Collectors.joining(" and "));
-            return Optional.of(
-                    mayBeRequest && moves.stream().allMatch(Move::keepsClaim)
-                            ? orOperator(
-                                            plain.withAdvice(
-                                                    Advice.of("If it is for the worker's own job, select that by "
-                                                                    + columns + ". If it is for other jobs, ")
-                                                            .append(allowance())),
-                                            true)
-                                    .fixedBy(FixKind.SELECT_JOBS)
-                            : orOperator(
-                                    plain.withAdvice(
-                                            Advice.of("A worker may end only its own claim, so select its job by "
-                                                    + columns + ".")),
-                                    mayBeRequest));
         }
-        return Optional.empty();
+        return omitsKey && !target.hasTicket() ? Optional.of(withoutKey(plain, mayBeRequest)) : Optional.empty();
+    }
+
+    private Diagnostic withoutKey(Diagnostic plain, boolean mayBeRequest) {
+        String columns = Stream.concat(target.declaredKey().stream(), Stream.of(target.epochColumn()))
+                .map(declared.wording()::column)
+                .collect(Collectors.joining(" and "));
+        if (mayBeRequest && moves.stream().allMatch(Move::keepsClaim)) {
+            Advice either = Advice.of("If it is for the worker's own job, select that by " + columns
+                            + ". If it is for other jobs, ")
+                    .append(allowance());
+            return orOperator(plain.withAdvice(either), true).fixedBy(FixKind.SELECT_JOBS);
+        }
+        Advice own = Advice.of("A worker may end only its own claim, so select its job by " + columns + ".");
+        return orOperator(plain.withAdvice(own), mayBeRequest);
     }
 
     /** A reaper with a limit of its own also means jobs whose lease is still renewed, so its condition must stay. */

@@ -84,7 +84,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                         .map(Links.Link::callee)
                         .toList();
         return own.breaking(about(Causality.Kind.EPOCH, receivers.stream()))
-                .needing(about(Causality.Kind.CLAIM, model.inTransactionOf(member).stream()));
+                .needing(about(Causality.Kind.CLAIM, facts.inTransactionOf(member).stream()));
     }
 
     private Causality ofWrite(Finding finding, Member member, Causality own) {

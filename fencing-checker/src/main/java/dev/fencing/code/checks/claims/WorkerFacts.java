@@ -41,6 +41,12 @@ public final class WorkerFacts {
     private final EpochOperands operands;
     private final Map<Member, List<EpochOperands.Operand>> compared = new HashMap<>();
 
+    // Each of these walks the call graph, and one method can have many findings.
+    private final Map<Member, List<Member>> beginnings = new HashMap<>();
+    private final Map<Member, Set<Member>> inTransaction = new HashMap<>();
+    private final Map<Member, Boolean> ofOperator = new HashMap<>();
+    private final Map<Member, Boolean> ofWorker = new HashMap<>();
+
     public WorkerFacts(
             DeclaredSql sql, Declarations declarations, MethodSummaries summaries, TransactionModel transactions) {
         this.graph = transactions.graph();
@@ -92,7 +98,7 @@ public final class WorkerFacts {
 
     /** Returns the fix if the transaction of a member compares an epoch that is not marked. */
     Optional<String> missingMarks(Member member) {
-        return marks(transactions.inTransactionOf(member).stream()
+        return marks(inTransactionOf(member).stream()
                         .flatMap(each -> comparedIn(each).stream())
                         .toList())
                 .map(marks -> "To make the comparison a claim check, " + marks);
@@ -145,13 +151,17 @@ public final class WorkerFacts {
 
     /** Returns the methods that run in every transaction of a member. Without one, it returns the member's callees. */
     Set<Member> around(Member member) {
-        Set<Member> common = new LinkedHashSet<>(transactions.inTransactionOf(member));
-        beginnings(member).forEach(each -> common.retainAll(transactions.inTransactionOf(each)));
+        Set<Member> common = new LinkedHashSet<>(inTransactionOf(member));
+        beginnings(member).forEach(each -> common.retainAll(inTransactionOf(each)));
         return common;
     }
 
     /** Whether only requests and non-job writers run a member. */
     boolean isOfOperator(Member member) {
+        return ofOperator.computeIfAbsent(member, this::hasOnlyOperators);
+    }
+
+    private boolean hasOnlyOperators(Member member) {
         Set<Initiators.Kind> initiators = Initiators.of(graph).of(member);
         return !transactions.claims(member)
                 && !initiators.contains(Initiators.Kind.WORKER)
@@ -168,6 +178,10 @@ public final class WorkerFacts {
 
     /** A claim that returns only a count gives its caller no epoch yet, but what follows it is still the worker's. */
     boolean isOfWorker(Member member) {
+        return ofWorker.computeIfAbsent(member, this::followsClaim);
+    }
+
+    private boolean followsClaim(Member member) {
         Links links = transactions.links();
         return Initiators.of(graph).of(member).contains(Initiators.Kind.WORKER)
                 || hasEpoch(member)
@@ -275,7 +289,11 @@ public final class WorkerFacts {
     }
 
     private List<Member> beginnings(Member member) {
-        return nearest(member, each -> begins(each) && !bypassesProxy(each));
+        return beginnings.computeIfAbsent(member, key -> nearest(key, each -> begins(each) && !bypassesProxy(each)));
+    }
+
+    Set<Member> inTransactionOf(Member member) {
+        return inTransaction.computeIfAbsent(member, transactions::inTransactionOf);
     }
 
     private boolean bypassesProxy(Member method) {
