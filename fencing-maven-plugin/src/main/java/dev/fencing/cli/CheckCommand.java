@@ -33,7 +33,10 @@ final class CheckCommand implements Callable<Integer> {
         reports.publish(report, folder, terminal);
         if (report.findings().stream()
                 .anyMatch(each -> each.place().path().matches("(.*/)?src/test/(java|kotlin)/.*"))) {
-            terminal.err().println("Some findings are in tests. To leave those out, add --exclude '**/src/test/**'.");
+            terminal.err()
+                    .println(
+                            "Some findings are in tests. To leave those out, name only the other folders, such as src/main."
+                                    + " With --exclude '**/src/test/**', tests still count as callers.");
         }
         if (threshold.fails(report)) {
             return Main.FINDINGS;

@@ -38,7 +38,7 @@ record RejectedJobWrite(
         String nextEpoch) {
 
     Diagnostic ofNonJobWriter() {
-        Diagnostic ending = ClaimMessages.ofNonJobWriter(protocol.table(), nextEpoch, declared.wording());
+        Diagnostic ending = ClaimMessages.ofNonJobWriter(protocol.table(), raisedEpoch(), declared.wording());
         if (!origin.canReplaceStatement() || moves.stream().allMatch(Move::needsNoClaim)) {
             return ending;
         }
@@ -68,6 +68,14 @@ record RejectedJobWrite(
     Diagnostic ofClaim(String reason) {
         Diagnostic plain =
                 ClaimMessages.claim(protocol.table(), declared.write(), reason, nextEpoch, declared.wording());
+        if (hasOneText() && isBesideClaimMethod() && ClaimWrites.writesEpochBack(target, declared.write())) {
+            Advice unset = Advice.of("If it is no claim, leave "
+                    + declared.wording().column(target.epochColumn()) + " out of its SET list");
+            return plain.withAdvice(
+                    ClaimWrites.endsInAnyStatus(target, declared.write())
+                            ? unset.append(", and add to its condition: ").append(holderTest())
+                            : unset.append("."));
+        }
         return orOwnColumn(
                 endsClaim() && hasOneText()
                         ? asEnd(plain)
@@ -80,12 +88,14 @@ record RejectedJobWrite(
      */
     private boolean endsClaim() {
         return hasCallers()
-                && origin instanceof SqlOrigin.Code code
-                && code.java().moduleHasClaims()
-                && !setting.inClaimMethod()
+                && isBesideClaimMethod()
                 && (ClaimWrites.bindsStatus(target, declared.write())
                         || ClaimWrites.ignoresState(target, declared.write()))
                 && !ClaimWrites.increments(target, declared.write());
+    }
+
+    private boolean isBesideClaimMethod() {
+        return origin instanceof SqlOrigin.Code code && code.java().moduleHasClaims() && !setting.inClaimMethod();
     }
 
     private Diagnostic asEnd(Diagnostic asClaim) {
@@ -104,7 +114,7 @@ record RejectedJobWrite(
         Wording wording = declared.wording();
         Diagnostic plain = ClaimMessages.acknowledgement(table, write, reason, nextEpoch, wording, hasOneText());
         Optional<Diagnostic> special = origin.canReplaceStatement()
-                ? ofEnqueuing(plain).or(() -> ofOtherJobs(plain, mayBeRequest))
+                ? ofEnqueuing(plain).or(() -> ofOtherJobs(plain, mayBeRequest)).or(() -> ofBatch(plain, mayBeRequest))
                 : Optional.empty();
         if (special.isPresent()) {
             return orOwnColumn(special.get());
@@ -188,17 +198,39 @@ record RejectedJobWrite(
     }
 
     private Diagnostic withoutKey(Diagnostic plain, boolean mayBeRequest) {
-        String columns = Stream.concat(target.declaredKey().stream(), Stream.of(target.epochColumn()))
-                .map(declared.wording()::column)
-                .collect(Collectors.joining(" and "));
+        String columns = claimColumns();
         if (mayBeRequest && moves.stream().allMatch(Move::keepsClaim)) {
             Advice either = Advice.of("If it is for the worker's own job, select that by " + columns
                             + ". If it is for other jobs, ")
                     .append(allowance());
             return orOperator(plain.withAdvice(either), true).fixedBy(FixKind.SELECT_JOBS);
         }
+        if (declared.write() instanceof Write.Update && ClaimWrites.hasNoSignOfHolder(target, declared.write())) {
+            Advice either = Advice.of("If it is for the worker's own job, select that by " + columns
+                            + ". If it ends other jobs, also set " + ending() + ", and ")
+                    .append(allowance());
+            return orOperator(plain.withAdvice(either), mayBeRequest).fixedBy(FixKind.SELECT_JOBS);
+        }
         Advice own = Advice.of("A worker may end only its own claim, so select its job by " + columns + ".");
         return orOperator(plain.withAdvice(own), mayBeRequest);
+    }
+
+    /** One parameter for the epoch would end only one job of a batch. */
+    private Optional<Diagnostic> ofBatch(Diagnostic plain, boolean mayBeRequest) {
+        if (!(origin instanceof SqlOrigin.Code)
+                || !declared.isTopLevel()
+                || !ClaimWrites.joinsBoundKeys(target, declared.write())) {
+            return Optional.empty();
+        }
+        Diagnostic single = plain.withAdvice(Advice.of("Use a plain UPDATE or DELETE for each job, with "
+                + claimColumns() + " as parameters of its WHERE clause."));
+        return Optional.of(hasCallers() ? orOperator(single, mayBeRequest) : single);
+    }
+
+    private String claimColumns() {
+        return Stream.concat(target.keyColumns().stream(), Stream.of(target.epochColumn()))
+                .map(declared.wording()::column)
+                .collect(Collectors.joining(" and "));
     }
 
     /** A reaper with a limit of its own also means jobs whose lease is still renewed, so its condition must stay. */
@@ -238,9 +270,15 @@ record RejectedJobWrite(
                 .fixedBy(FixKind.DECLARE_WRITER);
     }
 
+    /** Returns the tests of a holder, without a comparison of the epoch that the condition has. */
     private Advice holderTest() {
-        return Advice.of("AND " + declared.wording().column(protocol.table().epochColumn()) + " = "
-                + origin.placeholder() + (target.hasStatus() ? " AND " + protocol.heldTest() : ""));
+        String epoch = "AND " + declared.wording().column(protocol.table().epochColumn()) + " = "
+                + declared.advisor(origin).placeholder();
+        if (!target.hasStatus()) {
+            return Advice.of(epoch);
+        }
+        boolean hasEpoch = ClaimWrites.requiresValue(declared.write(), target.epochColumn());
+        return Advice.of((hasEpoch ? "" : epoch + " ") + "AND " + protocol.heldTest());
     }
 
     private Diagnostic orOperator(Diagnostic ofWorker, boolean annotationIsEnough) {
@@ -255,8 +293,21 @@ record RejectedJobWrite(
                 .append(
                         annotationIsEnough || declared.write() instanceof Write.Delete
                                 ? "."
-                                : ", and also set " + ClaimMessages.ending(protocol.table(), nextEpoch, wording)
-                                        + ", which stops a running worker.");
+                                : ", and also set " + ending() + ", which stops a running worker.");
+    }
+
+    private String ending() {
+        return ClaimMessages.ending(protocol.table(), raisedEpoch(), declared.wording());
+    }
+
+    /** In an upsert, a bare column could also be that of the new row. */
+    private String raisedEpoch() {
+        Write.ToTable write = declared.write();
+        return write instanceof Write.Insert
+                        && origin.canReplaceStatement()
+                        && !counters.nextValues().containsKey(protocol.table().epochColumn())
+                ? declared.advisor(origin).ofTarget(nextEpoch)
+                : nextEpoch;
     }
 
     private boolean hasCallers() {
@@ -280,7 +331,19 @@ record RejectedJobWrite(
                 && ClaimWrites.resetsEpoch(target, declared.write())
                 && moves.stream()
                         .allMatch(move -> move.endsClaim() || (move.status().isEmpty() && !move.renews()));
-        return resets ? usual.withAdvice(Advice.of(CallerFixes.forReset(protocol.table(), declared.wording()))) : usual;
+        if (!resets) {
+            return usual;
+        }
+        Advice own = Advice.of(CallerFixes.forReset(protocol.table(), declared.wording()));
+        boolean reaps = ClaimWrites.sweeps(target, declared.write())
+                && ClaimWrites.hasLimit(declared.write())
+                && !ClaimWrites.limitsOnlyLease(target, declared.write())
+                && origin.context().nonJobReason(protocol.table().name()).isEmpty();
+        return usual.withAdvice(
+                reaps
+                        ? own.append("\n-- If it ends running jobs, annotate its method with ")
+                                .append(ofOperator(false))
+                        : own);
     }
 
     private Diagnostic corrected(Diagnostic plain, boolean isClaim, Optional<String> statusTest) {

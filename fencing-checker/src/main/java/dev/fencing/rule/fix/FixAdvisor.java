@@ -15,6 +15,7 @@ import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.MisplacedOr;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
@@ -119,7 +120,21 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
     private String qualified(String test) {
         boolean isJoined =
                 write instanceof Write.Update update && !update.others().isEmpty();
-        return isJoined || write.target().alias().isPresent() ? Fixes.nameOf(write.target()) + "." + test : test;
+        return isJoined || write.target().alias().isPresent() ? ofTarget(test) : test;
+    }
+
+    /** Qualifies the column with which an expression begins. */
+    public String ofTarget(String expression) {
+        return Fixes.nameOf(write.target()) + "." + expression;
+    }
+
+    /** Returns a new parameter for the epoch. JDBC's {@code ?} cannot stand beside named parameters. */
+    public String placeholder() {
+        StatementLayout layout = StatementLayout.of(write.at());
+        boolean hasNames = write.at().list().stream()
+                .anyMatch(token -> token.kind() == TokenKind.PARAMETER
+                        && layout.written(token).startsWith(":"));
+        return hasNames && origin.placeholder().equals("?") ? Advice.DEFAULT_EPOCH : origin.placeholder();
     }
 
     /**
@@ -152,7 +167,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
         return Optional.of(new MisplacedOr(epochColumn))
                 .filter(or -> or.isIn(write))
                 .map(or -> withEpochParameter(
-                        diagnostic.withAdvice(or.fix(operator, wording).withEpoch(origin.placeholder()))));
+                        diagnostic.withAdvice(or.fix(operator, wording).withEpoch(placeholder()))));
     }
 
     private Optional<Diagnostic> withVerifiedFix(

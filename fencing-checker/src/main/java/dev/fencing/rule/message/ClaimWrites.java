@@ -64,14 +64,48 @@ public final class ClaimWrites {
     /** Whether it selects jobs by their state alone, as a reaper does. No parameter says which job it means. */
     public static boolean sweeps(ClaimTable table, Write write) {
         return (hasLimit(write) || mentions(write, table.statusColumn()))
-                && !mentions(write, table.epochColumn())
-                && !mentionsOwner(Condition.partsOf(write))
+                && hasNoSignOfHolder(table, write)
                 && table.keyColumns().stream().noneMatch(column -> mentions(write, column))
                 && Condition.partsOf(write).stream()
                         .flatMap(part -> BooleanExpression.conjuncts(part).stream())
                         .allMatch(test -> !test.has(TokenKind.PARAMETER)
                                 || isRange(test)
                                 || mentions(test, table.statusColumn()));
+    }
+
+    public static boolean hasNoSignOfHolder(ClaimTable table, Write write) {
+        return !mentions(write, table.epochColumn()) && !mentionsOwner(Condition.partsOf(write));
+    }
+
+    /** Whether its whole condition requires a column to equal a parameter. */
+    public static boolean requiresValue(Write write, String column) {
+        return Condition.partsOf(write).stream()
+                .flatMap(part -> BooleanExpression.conjuncts(part).stream())
+                .anyMatch(test -> BooleanExpression.of(test, true) instanceof BooleanExpression.Comparison comparison
+                        && comparison.operator() == BooleanExpression.Operator.EQUAL
+                        && mentions(test, column)
+                        && test.has(TokenKind.PARAMETER));
+    }
+
+    /** Whether it compares the epoch and also binds it, as a statement that saves all columns does. */
+    public static boolean writesEpochBack(ClaimTable table, Write write) {
+        return requiresValue(write, table.epochColumn())
+                && assignedValues(write, table.epochColumn())
+                        .anyMatch(value -> value.size() == 1 && value.has(TokenKind.PARAMETER));
+    }
+
+    /**
+     * Whether its jobs come from rows that it joins, as from {@code unnest(?)}, and no parameter of its condition names
+     * one.
+     */
+    public static boolean joinsBoundKeys(ClaimTable table, Write write) {
+        return (write instanceof Write.Merge merge
+                        && merge.branches().stream().noneMatch(Write.Branch.Inserts.class::isInstance))
+                || (write instanceof Write.UpdateOrDelete change
+                        && !change.others().isEmpty()
+                        && write.at().has(TokenKind.PARAMETER)
+                        && !isByNonHolder(table, write)
+                        && change.condition().parts().stream().noneMatch(part -> part.has(TokenKind.PARAMETER)));
     }
 
     /** Whether its condition has a limit, as on the time since a job has started. */

@@ -207,10 +207,19 @@ public final class WorkerFacts {
     boolean dropsCount(Finding statement, Member member) {
         BodySyntax syntax = graph.body(member).syntax();
         Span at = new Span(statement.start(), statement.start());
+        // SQL in a constant or a variable is in none of the calls that may run it.
+        boolean isInCall = member.hasBody()
+                && syntax.calls().stream()
+                        .anyMatch(call ->
+                                call.span().contains(at) && transactions.sql().isStatement(graph.body(member), call));
         boolean isDropped = member.hasBody()
                 ? syntax.calls().stream()
-                        .filter(call ->
-                                call.span().contains(at) || transactions.sql().isStatement(graph.body(member), call))
+                        .filter(call -> isInCall
+                                ? call.span().contains(at)
+                                        && call.arguments().stream()
+                                                .noneMatch(each -> Trees.isFunction(each)
+                                                        && each.span().contains(at))
+                                : transactions.sql().isStatement(graph.body(member), call))
                         .anyMatch(call -> !syntax.isUsed(call))
                 : transactions.callee(member).result().equals("void");
         boolean isIgnored = !transactions.callee(member).result().equals("void")
