@@ -68,19 +68,29 @@ record RejectedJobWrite(
     Diagnostic ofClaim(String reason) {
         Diagnostic plain =
                 ClaimMessages.claim(protocol.table(), declared.write(), reason, nextEpoch, declared.wording());
-        if (hasOneText() && isBesideClaimMethod() && ClaimWrites.writesEpochBack(target, declared.write())) {
-            Advice unset = Advice.of("If it is no claim, leave "
-                    + declared.wording().column(target.epochColumn()) + " out of its SET list");
-            return plain.withAdvice(
-                    ClaimWrites.endsInAnyStatus(target, declared.write())
-                            ? unset.append(", and add to its condition: ").append(holderTest())
-                            : unset.append("."));
+        List<String> writtenBack = ClaimWrites.writtenBack(target, declared.write());
+        if (hasOneText() && isBesideClaimMethod() && !writtenBack.isEmpty()) {
+            return plain.withAdvice(without(writtenBack));
         }
         return orOwnColumn(
                 endsClaim() && hasOneText()
                         ? asEnd(plain)
                         : corrected(plain, true, Optional.empty())
                                 .fixedBy(endsClaim() ? FixKind.END_CLAIM : FixKind.CLAIM));
+    }
+
+    private Advice without(List<String> columns) {
+        Wording wording = declared.wording();
+        Advice unset = Advice.of("If it is no claim, leave "
+                + columns.stream().map(wording::column).collect(Collectors.joining(" and ")) + " out of its SET list"
+                + target.holderColumn()
+                        .filter(columns::contains)
+                        .map(holder ->
+                                " (a statement that ends the job may set " + wording.column(holder) + " to NULL)")
+                        .orElse(""));
+        return ClaimWrites.endsInAnyStatus(target, declared.write())
+                ? unset.append(", and add to its condition: ").append(holderTest())
+                : unset.append(".");
     }
 
     /**

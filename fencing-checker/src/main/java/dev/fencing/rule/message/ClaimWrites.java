@@ -87,11 +87,15 @@ public final class ClaimWrites {
                         && test.has(TokenKind.PARAMETER));
     }
 
-    /** Whether it compares the epoch and also binds it, as a statement that saves all columns does. */
-    public static boolean writesEpochBack(ClaimTable table, Write write) {
-        return requiresValue(write, table.epochColumn())
-                && assignedValues(write, table.epochColumn())
-                        .anyMatch(value -> value.size() == 1 && value.has(TokenKind.PARAMETER));
+    /**
+     * Returns the columns of the claim that it binds although it compares the epoch, as a save of the whole row does.
+     */
+    public static List<String> writtenBack(ClaimTable table, Write write) {
+        return Stream.concat(Stream.of(table.epochColumn()), table.holderColumn().stream())
+                .filter(any -> requiresValue(write, table.epochColumn()) && !increments(table, write))
+                .filter(column -> assignedValues(write, column)
+                        .anyMatch(value -> value.size() == 1 && value.has(TokenKind.PARAMETER)))
+                .toList();
     }
 
     /**
