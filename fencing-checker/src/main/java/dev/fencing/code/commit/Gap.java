@@ -19,6 +19,10 @@ import java.util.Optional;
 public record Gap(String problem, String fix, FixKind kind, Optional<Position> exit, Optional<Member> check) {
 
     private static final String AFTER_CHECK = "Run this write only after the claim check has found its row.";
+    private static final String THROUGH_PROXY =
+            "Call it directly on a field that Spring injects. It must be a public method of another bean.";
+    private static final String DEFAULT_MANAGER =
+            "Use the default transaction manager, with the propagation REQUIRED or REQUIRES_NEW, and without readOnly.";
 
     public static final Gap NO_CHECK = new Gap(
             "no claim check is known to run in its transaction",
@@ -80,10 +84,32 @@ public record Gap(String problem, String fix, FixKind kind, Optional<Position> e
         return fix.equals(RowGaps.RAISE);
     }
 
+    /** Whether the locked entity may be outdated, and no single load is known to be the cause. */
+    public boolean asksForQuery() {
+        return fix.equals(RowGaps.QUERY);
+    }
+
+    /** Returns the gap for a path on which a statement has failed. The write may follow a successful check there. */
+    public Gap afterFailure() {
+        return kind == FixKind.OBEY_CHECK
+                ? new Gap(
+                        problem,
+                        AFTER_CHECK + " Catch no database error between the two, because it may release the lock.",
+                        kind,
+                        exit,
+                        check)
+                : this;
+    }
+
+    /** Whether a fix leaves the check and the write where they are, and only makes their transaction begin. */
+    public static boolean mendsBoundary(String fix) {
+        return fix.equals(THROUGH_PROXY) || fix.equals(DEFAULT_MANAGER);
+    }
+
     public static Gap bypassedProxy(Member method) {
         return new Gap(
                 "the call of " + name(method) + " may not pass a proxy, so its @Transactional begins no transaction",
-                "Make it a public method of another bean, and call it on the object that Spring injects.");
+                THROUGH_PROXY);
     }
 
     public static Gap ignoredAnnotation(Member method) {
@@ -96,13 +122,12 @@ public record Gap(String problem, String fix, FixKind kind, Optional<Position> e
         return new Gap(
                 "the advice in " + name(advice) + " may skip " + name(method)
                         + ", or replace its result or its exception",
-                "Exclude that method from the pointcut of the advice.");
+                "Exclude that method, and all others that run in this transaction, from the pointcut of the advice.");
     }
 
     public static Gap unknownBoundary(String boundary) {
         return new Gap(
-                boundary + " is not known to begin a transaction on the application's own DataSource",
-                "Use the default transaction manager, with the propagation REQUIRED or REQUIRES_NEW, and without readOnly.");
+                boundary + " is not known to begin a transaction on the application's own DataSource", DEFAULT_MANAGER);
     }
 
     public static Gap flawedCheck(Member method, String why) {
@@ -136,6 +161,21 @@ public record Gap(String problem, String fix, FixKind kind, Optional<Position> e
                 FixKind.OBEY_CHECK,
                 exit,
                 Optional.empty());
+    }
+
+    /** Explains {@link #LOCK_LOST}. Without its catch clause, a loop would abandon the remaining jobs. */
+    public static Gap caught(Position clause, boolean isInLoop) {
+        return new Gap(
+                "the catch at " + clause.describe()
+                        + " goes on after a database error, which may have released the job's lock",
+                "Move the " + (isInLoop ? "loop" : "try") + " with the catch at " + clause.describe()
+                        + " outside any transaction. From there, call @Transactional methods of another bean, which lock and test the job before they write.");
+    }
+
+    public static Gap ended(Position call) {
+        return new Gap(
+                "the call at " + call.describe() + " may end its transaction, and with it the lock of the claim check",
+                "Move the code that needs that call out of this transaction. To roll everything back, throw an exception instead.");
     }
 
     public static Gap separate(String code) {

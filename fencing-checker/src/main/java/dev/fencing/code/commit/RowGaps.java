@@ -9,6 +9,8 @@ public final class RowGaps {
 
     static final String RAISE =
             "Only add to the value that the locking query has read. If a retry has to reset it, give the epoch a column of its own.";
+    static final String QUERY =
+            "Test and change the job with one update query instead, because that does not depend on loaded entities.";
     private static final String ONE_WAY = "Make all changes through the entity, or all through statements.";
     private static final String FLUSH =
             "Change the job and flush it before that call. With @Modifying, set flushAutomatically = true.";
@@ -25,7 +27,7 @@ public final class RowGaps {
             "Return only the jobs whose epoch it has raised, or in which it has stored a new ticket.");
     public static final Gap OTHER_EPOCH = gap(
             "the claim method is not known to return the epoch or ticket that it has stored",
-            "Read that value from the entity after the change, and pass it straight to the constructor of the returned object.");
+            "Return a new record of the key and that value, read from the entity after the change. Wrap it only in an Optional or a list.");
     public static final Gap CHANGING_KEY =
             gap("a field that holds the key is assigned after the job was locked", "Keep the key in a local variable.");
 
@@ -59,9 +61,7 @@ public final class RowGaps {
     public static Gap loadedBefore(Position at, boolean isInTransaction) {
         return gap(
                 "the job may have been loaded at " + at.describe() + ", before the lock, which does not refresh it",
-                isInTransaction
-                        ? "Move that load behind the lock."
-                        : "Test and change the job with one update query instead, because that does not depend on loaded entities.");
+                isInTransaction ? "Move that load behind the lock." : QUERY);
     }
 
     public static Gap extendedContext(Position at) {
@@ -91,7 +91,7 @@ public final class RowGaps {
     public static Gap handedOver(Position at) {
         return gap(
                 "the code at " + at.describe() + " may change the locked job, or its list, in a way that is not known",
-                "Assign the fields of the entity, or call its setters.");
+                "Give that code only values of the job, such as its key. Replace any change that it makes with assignments or setters.");
     }
 
     public static Gap embeddedOrKey(String attribute) {

@@ -2,6 +2,11 @@ package dev.fencing.code.checks.assumed;
 
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.assumptions.Premise;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.commit.Gap;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
@@ -18,9 +23,16 @@ final class Rewrites {
     private Rewrites() {}
 
     /** Returns nothing if the usual fix fits. */
-    static Optional<String> of(Finding finding, Set<Doubt> doubts) {
+    static Optional<String> of(Finding finding, Set<Doubt> doubts, CallGraph graph) {
         if (finding.fixKind() == FixKind.MARK_EPOCH) {
             return Optional.empty();
+        }
+        if (!doubts.isEmpty()
+                && doubts.stream()
+                        .allMatch(each ->
+                                each.premise() == Premise.SAME_JOB && servesRemoteWorker(each.member(), graph))) {
+            return Optional.of(
+                    "Receive the epoch or ticket in a parameter of its own type with @FencingEpoch, and pass that on unchanged.");
         }
         return Stream.of(
                         Premise.SQL_CHECKS_CLAIM,
@@ -45,7 +57,7 @@ final class Rewrites {
                                 + (isWrite ? " Write after it, in the same transaction." : ""));
             case SAME_TRANSACTION ->
                 when(
-                        isWrite,
+                        isWrite && finding.remedy().filter(Gap::mendsBoundary).isEmpty(),
                         "Move the claim check directly before this write, and both into a new @Transactional method of an injected bean, on the default DataSource.");
             case FRESH_ENTITY ->
                 when(
@@ -61,6 +73,15 @@ final class Rewrites {
                         "Pass the claim's result to this code as an argument, with no queue, map, field or conversion on the way. Take the job's values only from that.");
             case SAVES_LOCKED_JOB -> Optional.empty();
         };
+    }
+
+    /** The result of a claim cannot be passed to a method that only a framework calls, such as a request handler. */
+    private static boolean servesRemoteWorker(Member member, CallGraph graph) {
+        return graph.callers(member).isEmpty()
+                && !member.method().parameters().isEmpty()
+                && !Links.of(graph)
+                        .above(EpochTypes.of(graph.module()).claimMethods().stream())
+                        .contains(member);
     }
 
     private static Optional<String> when(boolean applies, String fix) {

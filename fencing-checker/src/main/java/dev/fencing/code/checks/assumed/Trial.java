@@ -114,7 +114,7 @@ public final class Trial {
                         .thenComparing(Offer::fact))
                 .toList();
         return new Explained(
-                Rewrites.of(finding, doubts)
+                Rewrites.of(finding, doubts, graph)
                         .map(fix -> finding.saying(finding.message(), fix))
                         .orElse(finding),
                 offers);

@@ -154,7 +154,8 @@ record ClaimedEpochs(
                     epoch.span(),
                     written
                             + " may differ from the epoch that the claim stores: the claim must raise the epoch by the same amount, from a value that it compares or that its transaction has locked.",
-                    "Add the epoch that was read to the claim's condition, and add the same amount in both places.");
+                    "Read the row again by its key after the claim, in the same transaction, and return its epoch unchanged."
+                            + OldRows.clearing(body.module()));
             return true;
         }
         if (claims.stream().anyMatch(claim -> claim.grant().isOldEpoch().test(at(claim, epoch)))

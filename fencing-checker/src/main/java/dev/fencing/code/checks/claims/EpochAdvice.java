@@ -6,12 +6,17 @@ import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.execution.Roles;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.results.Mistake;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.rule.Causality;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
@@ -87,7 +92,10 @@ public final class EpochAdvice {
 
     private Finding fitted(Finding finding, Member member) {
         Optional<FencedTable> table = finding.table().flatMap(name -> declarations.fenced(Names.table(name)));
-        if (finding.rule() == Rule.EpochNotFromClaim && finding.fixKind() == FixKind.TAKE_EPOCH) {
+        if (finding.rule() == Rule.EpochNotFromClaim && isArgumentOfReaper(finding, member)) {
+            return finding.advising(
+                    "This scheduled code claims no job. If it is a reaper, pass the epoch from its query for expired jobs, and do not read it again. A worker must pass the result of its claim.");
+        } else if (finding.rule() == Rule.EpochNotFromClaim && finding.fixKind() == FixKind.TAKE_EPOCH) {
             return ofEpoch(finding, member);
         } else if (table.filter(FencedTable::hasEpochColumn).isPresent()) {
             return withFencedWrite(finding, member, table.get());
@@ -113,7 +121,20 @@ public final class EpochAdvice {
         if (!steps.isEmpty()) {
             return finding.saying(finding.message(), String.join("\n", steps)).fixedBy(FixKind.MARK_EPOCH);
         }
+        if (finding.fixKind() == FixKind.OBEY_CHECK && checksByCounting(member)) {
+            return finding.advising(
+                    finding.remedy().orElse("") + " A COUNT always returns a row, so test that its value is not 0.");
+        }
         return finding.fixKind() == FixKind.ADD_CHECK ? withCheck(finding, member) : forCallers(finding, member);
+    }
+
+    /** Beside a table with an epoch column, the scheduled method may lack a lease instead. */
+    private boolean isArgumentOfReaper(Finding finding, Member member) {
+        return finding.table().isEmpty()
+                && declarations.fenced().stream().noneMatch(FencedTable::hasEpochColumn)
+                && facts.isOfReaper(member)
+                && (finding.fixKind() != FixKind.TAKE_EPOCH
+                        || facts.marks(facts.valuesAt(finding, member)).isEmpty());
     }
 
     private Finding ofEpoch(Finding finding, Member member) {
@@ -121,9 +142,12 @@ public final class EpochAdvice {
         if (jobs.isPresent() && JobCode.isNonJobWriter(member)) {
             return finding.saying(
                     finding.message(),
-                    "A @NonJobWriter has no claim, so remove its comparison of "
-                            + jobs.get().epochColumn()
-                            + ". If it must notice other changes, compare a version column instead.");
+                    facts.isOfWorker(member)
+                            ? "A worker calls this too. Give it a copy without @NonJobWriter, which binds the epoch of its claim. Here, remove the comparison of "
+                                    + jobs.get().epochColumn() + "."
+                            : "A @NonJobWriter has no claim, so remove its comparison of "
+                                    + jobs.get().epochColumn()
+                                    + ". If it must notice other changes, compare a version column instead.");
         } else if (jobs.isPresent() && transactions.claims(member)) {
             return finding.saying(
                             finding.message(),
@@ -156,7 +180,40 @@ public final class EpochAdvice {
                         && facts.beginsAround(member, new Span(finding.start(), finding.end()))
                 ? finding.advising(
                         "Test it before the other work of this transaction, and skip that work if no row was written.")
-                : finding;
+                : finding.remedy().equals(Optional.of(Mistake.UNUSED.fix()))
+                        ? finding.advising(ofUnusedResult(finding, member))
+                        : finding;
+    }
+
+    /** Returning the result would only move the finding to the caller, and a task cannot return it at all. */
+    private String ofUnusedResult(Finding finding, Member member) {
+        Links links = transactions.links();
+        boolean isInTask = links.from(member).stream()
+                .anyMatch(link -> link.call().span().end() == finding.end()
+                        && link.places().contains(Placement.ELSEWHERE));
+        return "Test it, and stop the job if no row was written."
+                + (isInTask
+                        ? " A task beside the worker can set a flag that the worker reads."
+                        : links.to(member).stream()
+                                .findFirst()
+                                .map(link -> " Return that outcome, and test it in " + PathMessages.name(link.caller())
+                                        + " too.")
+                                .orElse(""));
+    }
+
+    private boolean checksByCounting(Member member) {
+        return facts.around(member).stream()
+                .flatMap(each -> transactions.statementsIn(each).stream())
+                .anyMatch(role -> role.check().isPresent() && role.output() == ClaimOutput.ROW_WITH_COUNT);
+    }
+
+    private boolean usesWrapper(Member member) {
+        return facts.around(member).stream()
+                .filter(Member::hasBody)
+                .map(graph::body)
+                .anyMatch(body -> body.syntax().calls().stream()
+                        .anyMatch(call ->
+                                LibraryTypes.isConditionWrapper(body.type(call).name())));
     }
 
     private Finding withCheck(Finding finding, Member member) {
@@ -175,6 +232,7 @@ public final class EpochAdvice {
                 .or(finding::remedy)
                 .orElse("");
         return finding.advising(check
+                + (usesWrapper(member) ? " Use a mapper's SQL, not a query wrapper." : "")
                 + (hasTransaction ? "" : " Do both in one transaction.")
                 + (facts.around(member).stream().anyMatch(facts::hasEpoch)
                         ? ""
@@ -185,16 +243,23 @@ public final class EpochAdvice {
         return finding.table().flatMap(name -> declarations.claim(Names.table(name)));
     }
 
-    /** A job that was selected before such a claim has the old epoch, and the claim returns no other. */
     private Finding withReturnedEpoch(Member member, Finding finding) {
-        EpochTypes types = EpochTypes.of(graph.module());
-        List<Member> claims = facts.claimsBefore(member);
-        return claims.isEmpty() || types.hasTickets() || !claims.stream().allMatch(EpochTypes::returnsAtMostCount)
-                ? finding
-                : finding.advising(
-                                PathMessages.name(claims.get(0))
+        return claimWithoutEpoch(member)
+                .map(claim -> finding.advising(
+                                claim
                                         + " does not return the epoch. Wrap it in a @Transactional @ClaimStatement method that tests its count, reads the job again by its key, and returns that. Pass on that result.")
-                        .fixedBy(FixKind.MARK_EPOCH);
+                        .fixedBy(FixKind.MARK_EPOCH))
+                .orElse(finding);
+    }
+
+    /** A job that was selected before such a claim has the old epoch, and the claim returns no other. */
+    private Optional<String> claimWithoutEpoch(Member member) {
+        List<Member> claims = facts.claimsBefore(member);
+        return claims.stream()
+                .findFirst()
+                .filter(any -> !EpochTypes.of(graph.module()).hasTickets()
+                        && claims.stream().allMatch(EpochTypes::returnsAtMostCount))
+                .map(PathMessages::name);
     }
 
     private static String annotate(Member method, FencedTable table) {
@@ -245,7 +310,9 @@ public final class EpochAdvice {
         return finding.advising(both.get().ofWorker() + "\n-- "
                 + (facts.hasEpoch(member)
                         ? "Bind the claim's " + value + ". "
-                        : "Pass the claim's " + value + " to " + PathMessages.name(member)
+                        : claimWithoutEpoch(member)
+                                        .map(claim -> "Let " + claim + " return the new epoch. ")
+                                        .orElse("") + "Pass the claim's " + value + " to " + PathMessages.name(member)
                                 + ", in a parameter with @FencingEpoch. ")
                 + facts.afterRejection(finding, member)
                 + (Initiators.of(graph).of(member).contains(Initiators.Kind.REQUEST)

@@ -3,6 +3,7 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.program.Interruptions;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.ManagedEntities;
@@ -21,6 +22,7 @@ import dev.fencing.table.Wording;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,12 +31,10 @@ import java.util.stream.Stream;
  */
 final class JobEntityFixes {
 
-    private static final String UNCAUGHT =
-            "Move the database calls that follow the lock, such as save, out of the try block.";
-
     private final JobEntityWrite write;
     private final Declarations declarations;
     private final WorkerFacts facts;
+    private final Interruptions interruptions;
     private final Member member;
     private final ClaimTable table;
 
@@ -42,6 +42,7 @@ final class JobEntityFixes {
         this.write = write;
         this.declarations = declarations;
         this.facts = write.facts();
+        this.interruptions = new Interruptions(facts.transactions());
         this.member = write.member();
         this.table = write.table();
     }
@@ -58,7 +59,8 @@ final class JobEntityFixes {
     }
 
     /** Reports the step that is missing between the lock and the commit. */
-    Finding of(Gap gap) {
+    Finding of(Gap found) {
+        Gap gap = interruptions.explain(found, write.at());
         String message = subject() + ", but " + gap.problem() + ".";
         Optional<String> enqueuing = enqueuing();
         if (enqueuing.isPresent()) {
@@ -68,12 +70,12 @@ final class JobEntityFixes {
             return write.deletesWithoutEntity() ? ofUnchecked() : ofUnlocked(message, gap);
         } else if (gap.equals(RowGaps.UNKNOWN_ENTITY) && facts.lacksTransaction(member)) {
             return finding(message, RowGaps.noTransaction(write.at()).fix(), FixKind.OTHER);
-        } else if (gap.equals(Gap.LOCK_LOST)) {
+        } else if (found.equals(Gap.LOCK_LOST) || (gap.asksForQuery() && !write.isLoadedByRequest())) {
+            // A catch clause that locks the job again finds the entity that its try block has loaded.
             return finding(
                     message,
-                    facts.catchesInLoop(member)
-                            ? UNCAUGHT
-                            : "This transaction must not go on after a failed database call. Catch such exceptions outside it, in a caller without a transaction, and lock the job anew to record the failure.",
+                    uncaught(each -> Gap.caught(each.at(), each.isInLoop()).fix())
+                            .orElse(gap.fix()),
                     FixKind.OTHER);
         }
         return finding(message, gap.lowersEpoch() && !write.claims() ? ownColumn() : gap.fix(), FixKind.OTHER);
@@ -133,11 +135,30 @@ final class JobEntityFixes {
     }
 
     private Finding ofUnlocked(String message, Gap gap) {
+        Optional<Member> ignored = write.ignoredCheck();
+        if (ignored.isPresent()) {
+            return finding(
+                    message,
+                    "Go on only if " + PathMessages.name(ignored.get()) + " has found the job.",
+                    FixKind.OTHER);
+        } else if (facts.isOfWorker(member) && !write.claims() && write.isLoadedByRequest()) {
+            return finding(
+                    message,
+                    "A lock would not refresh a job that the web request has loaded. " + query() + passing(),
+                    FixKind.OTHER);
+        } else if (write.isNeverSaved()) {
+            return finding(
+                    message,
+                    "Nothing is known to save this change. Keep the value outside the entity. To store it instead, lock the job in a @Transactional method that another bean calls.",
+                    FixKind.OTHER);
+        }
         Optional<Member> finder = write.ownFinder();
         List<String> rest = Stream.of(
                         Stream.of("Do that in a @Transactional method that another bean calls.")
                                 .filter(any -> facts.lacksTransaction(member)),
-                        Stream.of(UNCAUGHT).filter(any -> facts.catchesInLoop(member)),
+                        uncaught(each -> "Move the " + (each.isInLoop() ? "loop with the " : "") + "catch at "
+                                        + each.at().describe() + " to a bean without a transaction.")
+                                .stream(),
                         besidesLock().stream())
                 .flatMap(each -> each)
                 .toList();
@@ -157,6 +178,15 @@ final class JobEntityFixes {
         return found.depending(found.causality()
                 .breaking(shared.stream().filter(any -> !facts.isOfOperator(member)))
                 .needing(shared.stream().filter(any -> rest.isEmpty())));
+    }
+
+    /** A reaper locks all its jobs before its loop, which therefore has to stay in the transaction. */
+    private Optional<String> uncaught(Function<Interruptions.Handler, String> usual) {
+        return interruptions
+                .around(write.at())
+                .map(each -> each.isInLoop() && (write.sweeps() || write.claims())
+                        ? "Move the database calls that follow the lock, such as save, out of the try block."
+                        : usual.apply(each));
     }
 
     /** Returns the step that the next check would ask for, once the job is locked. */
@@ -204,10 +234,14 @@ final class JobEntityFixes {
                                 + String.join(" or ", table.claimedStatuses())
                         : "")
                 + "."
-                + (facts.around(member).stream().anyMatch(facts::hasEpoch)
-                        ? ""
-                        : " Pass that " + value() + " in a parameter with @FencingEpoch.")
+                + passing()
                 + (facts.isOfWorker(member) ? "" : "\nAn operator needs " + nonJobWriter() + " instead."));
+    }
+
+    private String passing() {
+        return facts.around(member).stream().anyMatch(facts::hasEpoch)
+                ? ""
+                : " Pass that " + value() + " in a parameter with @FencingEpoch.";
     }
 
     private Optional<String> annotation() {
@@ -263,7 +297,7 @@ final class JobEntityFixes {
                 + (table.hasStatus() ? " and the held status" : "")
                 + (facts.isOfWorker(member)
                         ? ", and test its count."
-                        : ". If no worker runs it, exclude held jobs instead.");
+                        : ". If no worker runs it, require instead that the job is not held, or that its lease has expired.");
     }
 
     private Finding finding(String message, String fix, FixKind kind) {

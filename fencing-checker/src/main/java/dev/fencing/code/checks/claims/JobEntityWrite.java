@@ -70,6 +70,38 @@ record JobEntityWrite(
         return ManagedEntities.deletes(kind) && arguments().noneMatch(each -> isJob(member(), each));
     }
 
+    /** Whether neither a transaction nor a save is known to store the change. */
+    boolean isNeverSaved() {
+        return kind.equals(DIRTY_CHECK)
+                && !claims()
+                && !facts.isOfWorker(member())
+                && !facts.mayBeInTransaction(member())
+                && facts.around(member()).stream()
+                        .filter(Member::hasBody)
+                        .map(graph()::body)
+                        .noneMatch(body -> body.syntax().calls().stream()
+                                .anyMatch(call -> facts.transactions().sql().savesJob(body, call)));
+    }
+
+    /** Whether the persistence context of a web request may have the job before this transaction begins. */
+    boolean isLoadedByRequest() {
+        Member first = facts.around(member()).stream()
+                .filter(facts::begins)
+                .findFirst()
+                .orElse(member());
+        return facts.transactions().jobLoads().before(first, false, false).isPresent();
+    }
+
+    /** Returns a repository's claim check whose result the method drops. */
+    Optional<Member> ignoredCheck() {
+        return Links.of(graph()).from(member()).stream()
+                .filter(link -> link.call().span().end() <= at.span().start()
+                        && !graph().body(member()).syntax().isUsed(link.call()))
+                .map(Links.Link::callee)
+                .filter(each -> !each.hasBody() && facts.transactions().has(each, Effect.CHECKS))
+                .findFirst();
+    }
+
     /**
      * Returns the query that loads the job, if all its callers change jobs in a transaction. A lock would break any
      * other caller.

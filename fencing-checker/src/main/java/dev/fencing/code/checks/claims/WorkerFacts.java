@@ -265,20 +265,6 @@ public final class WorkerFacts {
                                                 && transactions.claims(link.callee())));
     }
 
-    /** Whether a loop goes on after a failed database call, which may have released its locks. */
-    boolean catchesInLoop(Member member) {
-        TypedBody body = graph.body(member);
-        return body.syntax()
-                .nodes(Statement.Try.class)
-                .filter(each -> !each.catches().isEmpty()
-                        && body.syntax()
-                                .nodes(Statement.Loop.class)
-                                .anyMatch(loop -> loop.span().contains(each.span())))
-                .anyMatch(each -> body.syntax().calls().stream()
-                        .anyMatch(call ->
-                                each.body().span().contains(call.span()) && transactions.reachesDatabase(body, call)));
-    }
-
     /** Returns the words that begin the fix for code without a claim, up to its annotation. */
     String annotate(Member member) {
         boolean isInherited = transactions.links().above(Stream.of(member)).stream()

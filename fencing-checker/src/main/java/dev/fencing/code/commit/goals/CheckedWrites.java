@@ -5,9 +5,11 @@ import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
 import dev.fencing.code.commit.interpreter.Prover;
 import dev.fencing.code.commit.program.Effect;
+import dev.fencing.code.commit.program.Interruptions;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.Site;
@@ -245,7 +247,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         }
         return List.of(Gap.NO_TRANSACTION, Gap.OTHER_CONNECTION, Gap.OTHER_JOB, Gap.LOCK_LOST, Gap.CALLBACK)
                         .contains(fault)
-                ? fault
+                ? new Interruptions(model).explain(fault, new Position(member, code.span()))
                 : proof.flaws.stream().findFirst().orElse(fault);
     }
 

@@ -53,6 +53,9 @@ record TransactionEnds(Interpreter run) {
                 && !transaction.held().isEmpty()) {
             return Gap.NOT_WON;
         }
-        return !transaction.held().isEmpty() ? Gap.OTHER_JOB : write.needsLock() ? Gap.LOCK_LOST : otherwise;
+        if (!transaction.held().isEmpty()) {
+            return Gap.OTHER_JOB;
+        }
+        return write.needsLock() ? Gap.LOCK_LOST : transaction.failed() ? otherwise.afterFailure() : otherwise;
     }
 }
