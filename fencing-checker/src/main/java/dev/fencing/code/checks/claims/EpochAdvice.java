@@ -81,7 +81,9 @@ public final class EpochAdvice {
         if (declarations.claims().isEmpty()) {
             return fitted;
         }
+        // The first sentence says what to mark. The rest differs between the statements that lack the same mark.
         Optional<String> marks = fitted.remedy()
+                .map(fix -> fix.split("\\.(\\s|$)", 2)[0])
                 .filter(any -> fitted.fixKind() == FixKind.MARK_EPOCH
                         && claimTable(fitted).isPresent()
                         && !transactions.claims(member));
