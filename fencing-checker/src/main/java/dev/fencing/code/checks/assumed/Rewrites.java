@@ -27,7 +27,9 @@ final class Rewrites {
         if (finding.fixKind() == FixKind.MARK_EPOCH) {
             return Optional.empty();
         }
-        if (!doubts.isEmpty()
+        if (finding.rule() != Rule.UnfencedClaim
+                && finding.fixKind() != FixKind.STOP_JOB
+                && !doubts.isEmpty()
                 && doubts.stream()
                         .allMatch(each ->
                                 each.premise() == Premise.SAME_JOB && servesRemoteWorker(each.member(), graph))) {
