@@ -70,7 +70,7 @@ record RejectedJobWrite(
                 ClaimMessages.claim(protocol.table(), declared.write(), reason, nextEpoch, declared.wording());
         List<String> writtenBack = ClaimWrites.writtenBack(target, declared.write());
         if (hasOneText() && isBesideClaimMethod() && !writtenBack.isEmpty()) {
-            return plain.withAdvice(without(writtenBack));
+            return orOwnColumn(plain.withAdvice(without(writtenBack)));
         }
         return orOwnColumn(
                 endsClaim() && hasOneText()

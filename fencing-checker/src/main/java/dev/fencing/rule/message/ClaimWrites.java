@@ -88,13 +88,14 @@ public final class ClaimWrites {
     }
 
     /**
-     * Returns the columns of the claim that it binds although it compares the epoch, as a save of the whole row does.
+     * Returns the columns of the claim that it overwrites although it compares the epoch, as a save of the whole row
+     * does.
      */
     public static List<String> writtenBack(ClaimTable table, Write write) {
         return Stream.concat(Stream.of(table.epochColumn()), table.holderColumn().stream())
                 .filter(any -> requiresValue(write, table.epochColumn()) && !increments(table, write))
                 .filter(column -> assignedValues(write, column)
-                        .anyMatch(value -> value.size() == 1 && value.has(TokenKind.PARAMETER)))
+                        .anyMatch(value -> value.size() == 1 && !value.get(0).isName() && !value.is(0, "NULL")))
                 .toList();
     }
 
