@@ -183,6 +183,7 @@ public final class EpochAdvice {
                 ? finding.advising(
                         "Test it before the other work of this transaction, and skip that work if no row was written.")
                 : finding.remedy().equals(Optional.of(Mistake.UNUSED.fix()))
+                                && new Roles(graph.module()).fencedWrite(member).isEmpty()
                         ? finding.advising(ofUnusedResult(finding, member))
                         : finding;
     }
