@@ -280,7 +280,7 @@ record RejectedJobWrite(
                 .fixedBy(FixKind.DECLARE_WRITER);
     }
 
-    /** Returns the tests of a holder, without a comparison of the epoch that the condition has. */
+    /** Returns what a holder must test. The epoch is left out if the condition already compares it. */
     private Advice holderTest() {
         String epoch = "AND " + declared.wording().column(protocol.table().epochColumn()) + " = "
                 + declared.advisor(origin).placeholder();

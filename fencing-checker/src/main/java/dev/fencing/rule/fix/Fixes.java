@@ -15,6 +15,7 @@ import dev.fencing.table.Wording;
 import dev.fencing.write.TableReference;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -138,6 +139,10 @@ final class Fixes {
             return List.of();
         }
         if (new MisplacedOr(clauses.epochColumn()).isIn(write)) {
+            if (write.writeScope().kind() != WriteScope.Kind.SCRIPT) {
+                // A name may be a variable that bypasses the fence, and would match no row after an AND.
+                return List.of();
+            }
             return change.condition().parts().stream()
                     .filter(part -> layout.precedes("WHERE", part))
                     .flatMap(where -> clauses.withoutOr(where).stream())

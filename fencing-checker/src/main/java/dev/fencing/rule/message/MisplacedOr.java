@@ -9,6 +9,7 @@ import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,11 +42,28 @@ public record MisplacedOr(String epochColumn) {
     }
 
     private Stream<List<Token>> otherTests(BooleanExpression condition) {
-        return tests(condition).filter(test -> !hasEpoch(test) && test.stream().anyMatch(Token::isName));
+        return tests(condition).filter(test -> !hasEpoch(test) && hasColumn(test));
     }
 
     private boolean hasEpoch(List<Token> test) {
         return test.stream().anyMatch(token -> token.isName() && token.value().equalsIgnoreCase(epochColumn));
+    }
+
+    /**
+     * A test of parameters alone, such as {@code CAST(? AS bigint) IS NULL}, bypasses the fence and selects no rows.
+     */
+    private static boolean hasColumn(List<Token> test) {
+        return IntStream.range(0, test.size())
+                .anyMatch(i -> test.get(i).isName()
+                        && !isAt(test, i, "TRUE", "FALSE", "NULL", "IS", "NOT", "AS")
+                        && !isAt(test, i - 1, "AS", "::")
+                        && !isAt(test, i + 1, "("));
+    }
+
+    private static boolean isAt(List<Token> test, int index, String... words) {
+        return index >= 0
+                && index < test.size()
+                && Stream.of(words).anyMatch(test.get(index).value()::equalsIgnoreCase);
     }
 
     private static Stream<List<Token>> tests(BooleanExpression condition) {

@@ -34,7 +34,7 @@ final class Rewrites {
                         .allMatch(each ->
                                 each.premise() == Premise.SAME_JOB && servesRemoteWorker(each.member(), graph))) {
             return Optional.of(
-                    "Receive the epoch or ticket in a parameter of its own type with @FencingEpoch, and pass that on unchanged.");
+                    "Receive the epoch or ticket in a parameter with @FencingEpoch, and pass it on without any conversion.");
         }
         return Stream.of(
                         Premise.SQL_CHECKS_CLAIM,

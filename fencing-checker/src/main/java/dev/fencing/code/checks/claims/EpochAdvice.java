@@ -178,14 +178,16 @@ public final class EpochAdvice {
             return finding.advising(
                     "When the write is rejected, skip the rest of this job, and continue with the next one.");
         }
-        return finding.rule() == Rule.FencedResultIgnored
-                        && facts.beginsAround(member, new Span(finding.start(), finding.end()))
-                ? finding.advising(
-                        "Test it before the other work of this transaction, and skip that work if no row was written.")
-                : finding.remedy().equals(Optional.of(Mistake.UNUSED.fix()))
-                                && new Roles(graph.module()).fencedWrite(member).isEmpty()
-                        ? finding.advising(ofUnusedResult(finding, member))
-                        : finding;
+        if (finding.rule() == Rule.FencedResultIgnored
+                && facts.beginsAround(member, new Span(finding.start(), finding.end()))) {
+            return finding.advising(
+                    "Test it before the other work of this transaction, and skip that work if no row was written.");
+        }
+        boolean isUnused = finding.remedy().equals(Optional.of(Mistake.UNUSED.fix()));
+        // A @FencedWrite method leaves the test to its callers.
+        return isUnused && new Roles(graph.module()).fencedWrite(member).isEmpty()
+                ? finding.advising(ofUnusedResult(finding, member))
+                : finding;
     }
 
     /** Returning the result would only move the finding to the caller, and a task cannot return it at all. */

@@ -44,7 +44,7 @@ public record Interruptions(TransactionModel model) {
                 : gap;
     }
 
-    /** Returns a handler whose try statement has some code, or a call that leads to it. */
+    /** Returns a handler whose try statement contains {@code code}, or a call that leads to it. */
     public Optional<Handler> around(Position code) {
         Set<Member> callers = model.links().above(Stream.of(code.member()));
         return handlers(code.member())
