@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.fencing</groupId>
         <artifactId>fencing-test-parent</artifactId>
-        <version>0.11.0</version>
+        <version>0.12.0</version>
         <relativePath>../parent/pom.xml</relativePath>
     </parent>
 
