@@ -26,12 +26,12 @@ final class ReleasedCommandsTest {
 
     /**
      * Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. The
-     * eleventh release has the same files as the tenth.
+     * later releases have the same files as the tenth.
      */
     @ParameterizedTest
     @EnumSource(
             mode = Mode.EXCLUDE,
-            names = {"FIRST", "ELEVENTH"})
+            names = {"FIRST", "ELEVENTH", "TWELFTH"})
     void everyCommandKeepsItsExitCode(Release release, @TempDir Path folder) throws Exception {
         release.copy("project", folder);
         try (Connection live = DriverManager.getConnection("jdbc:h2:" + folder + "/live", "operator", "secret");
