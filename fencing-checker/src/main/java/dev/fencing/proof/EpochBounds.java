@@ -32,7 +32,7 @@ public record EpochBounds(
         boolean isNotNull,
         Set<String> sequence,
         Map<String, List<EpochUse>> equal,
-        Optional<String> why) {
+        Optional<Reason> why) {
 
     /**
      * An upper bound on the row's epoch, such as the one that {@code writer_epoch < :epoch} proves.
@@ -86,7 +86,7 @@ public record EpochBounds(
         return new EpochBounds(Map.of(), Optional.empty(), false, false, Set.of(), Map.of(), Optional.empty());
     }
 
-    public static EpochBounds nothing(String why) {
+    public static EpochBounds nothing(Reason why) {
         return new EpochBounds(Map.of(), Optional.empty(), false, false, Set.of(), Map.of(), Optional.of(why));
     }
 
@@ -113,7 +113,7 @@ public record EpochBounds(
     /**
      * Returns a copy with a new {@link #why}: the explanation for the user if the condition does not fence the write.
      */
-    EpochBounds because(String reason) {
+    EpochBounds because(Reason reason) {
         return new EpochBounds(bounds, anyValue, isNull, isNotNull, sequence, equal, Optional.of(reason));
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.proof.claim;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochNames;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.ProofRules;
@@ -149,7 +150,7 @@ public final class ClaimProof {
             return ClaimVerdict.Sound.UNCLAIMED;
         }
         return new ClaimVerdict.UnfencedAcknowledgement(
-                "it cannot have a condition on " + rules.wording().column(table.epochColumn()));
+                Reason.Kind.CONDITION_IMPOSSIBLE.saying("it cannot have a condition on " + rules.wording().column(table.epochColumn())));
     }
 
     private Scope scope(List<TableReference> others) {
@@ -239,7 +240,7 @@ public final class ClaimProof {
             addsOnlyFreeRows &= !columns.contains(table.epochColumn());
             return columns.contains(table.epochColumn())
                     ? new ClaimVerdict.UnfencedClaim(
-                            "the " + rules.wording().column(table.epochColumn()) + " of its new rows is unknown")
+                            Reason.Kind.STORES_UNKNOWN.saying("the " + rules.wording().column(table.epochColumn()) + " of its new rows is unknown"))
                     : existing;
         }
         boolean takesOver = existing instanceof ClaimVerdict.Sound sound && sound.claims();

@@ -1,5 +1,6 @@
 package dev.fencing.proof.claim;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochUse;
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +35,10 @@ public sealed interface ClaimVerdict {
      * A claim that does not raise the epoch, or that may take a job which another worker still holds. {@code why} is
      * the reason, worded to follow "because" in the finding's message.
      */
-    record UnfencedClaim(String why) implements ClaimVerdict {}
+    record UnfencedClaim(Reason why) implements ClaimVerdict {}
 
     /** A write that changes a held job without comparing the row's epoch with the epoch of the writer's claim. */
-    record UnfencedAcknowledgement(String why) implements ClaimVerdict {}
+    record UnfencedAcknowledgement(Reason why) implements ClaimVerdict {}
 
     /** A claim that stores a status, given as the declaration would spell it, which does not count as held. */
     record UndeclaredStatus(String status) implements ClaimVerdict {}

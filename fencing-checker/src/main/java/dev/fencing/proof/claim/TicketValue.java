@@ -1,5 +1,6 @@
 package dev.fencing.proof.claim;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Token;
@@ -39,8 +40,8 @@ enum TicketValue {
     }
 
     /** Returns why a repeatable value is no ticket, worded to follow "because". */
-    static String whyNot(String column, String value) {
-        return "it sets the ticket " + column + " to " + value + ", which a later claim may store again";
+    static Reason whyNot(String column, String value) {
+        return Reason.Kind.REPEATABLE_TICKET.saying("it sets the ticket " + column + " to " + value + ", which a later claim may store again", value);
     }
 
     private static TicketValue of(Term term) {

@@ -1,5 +1,6 @@
 package dev.fencing.proof.claim;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.OperandParser;
@@ -102,8 +103,8 @@ final class Transition {
                 return new ClaimVerdict.UnfencedClaim(
                         table.hasTicket()
                                 ? TicketValue.whyNot(column, value)
-                                : "it sets " + column + " to " + value
-                                        + ", which may not be greater than the stored epoch");
+                                : Reason.Kind.MAY_LOWER.saying("it sets " + column + " to " + value
+                                        + ", which may not be greater than the stored epoch", value));
             }
             if (effect == EpochChange.Effect.KEEPS) {
                 raises = false;
@@ -265,10 +266,10 @@ final class Transition {
             return accepted();
         }
         if (!always(row -> row.ownEpoch() || row.isClaimable(table))) {
-            Optional<String> flaw = flaw();
+            Optional<Reason> flaw = flaw();
             return status == StatusValue.KEPT && !setsHolder && flaw.isEmpty()
                     ? notCompared()
-                    : new ClaimVerdict.UnfencedClaim(flaw.orElse("its condition does not require the row to be free"));
+                    : new ClaimVerdict.UnfencedClaim(flaw.orElse(Reason.Kind.NOT_FREE.saying("its condition does not require the row to be free")));
         }
         boolean mayComplete = status != StatusValue.CLAIMED
                 && !setsHolder
@@ -307,18 +308,18 @@ final class Transition {
      * {@code heartbeat_at < now()} without a timeout. The other is joining the {@code SELECT … FOR UPDATE} subquery on
      * columns other than the key. Returns empty if the write makes neither.
      */
-    private Optional<String> flaw() {
+    private Optional<Reason> flaw() {
         if (table.hasHeartbeat()
                 && always(row -> row.ownEpoch() || !row.isHeld(table) || row.lease() == RowState.Lease.JUST_PASSED)
                 && !always(row -> row.ownEpoch() || !row.isHeld(table))) {
-            return Optional.of(change.scope().wording().column(table.leaseColumn())
-                    + " holds a heartbeat, which is in the past even while its holder is alive");
+            return Optional.of(Reason.Kind.HEARTBEAT_AS_EXPIRY.saying(change.scope().wording().column(table.leaseColumn())
+                    + " holds a heartbeat, which is in the past even while its holder is alive"));
         }
         return Optional.of(locked.rejectedJoin())
                 .filter(columns -> !columns.isEmpty())
-                .map(columns -> "it joins its locking query on " + inMessages(columns) + " instead of the key ("
+                .map(columns -> Reason.Kind.JOINS_WITHOUT_KEY.saying("it joins its locking query on " + inMessages(columns) + " instead of the key ("
                         + inMessages(table.declaredKey())
-                        + "), which also selects rows that the query did not test");
+                        + "), which also selects rows that the query did not test", inMessages(columns)));
     }
 
     private String inMessages(Collection<String> columns) {
@@ -341,9 +342,9 @@ final class Transition {
                 && !always(row -> row.ownEpoch() || !row.isHeld(table));
         return byHolder
                 ? notCompared()
-                : new ClaimVerdict.UnfencedClaim("it may give the row a new holder or lease without "
+                : new ClaimVerdict.UnfencedClaim(Reason.Kind.NOT_RAISED.saying("it may give the row a new holder or lease without "
                         + (table.hasTicket() ? "storing a new ticket in " : "raising ")
-                        + change.scope().epochInMessages());
+                        + change.scope().epochInMessages()));
     }
 
     /**
@@ -374,8 +375,7 @@ final class Transition {
         boolean byCaller = always(row -> row.isFree(table) || row.lease() == RowState.Lease.EXPIRED_FOR_CALLER);
         return new ClaimVerdict.UnfencedAcknowledgement(flaw().orElse(
                         byCaller
-                                ? "it tests expiry by the caller's clock, which may be ahead of the database's"
-                                : "it does not compare " + change.scope().epochInMessages() + " with the claim's "
-                                        + (table.hasTicket() ? "ticket" : "epoch")));
+                                ? Reason.Kind.CLOCK_OF_CALLER.saying("it tests expiry by the caller's clock, which may be ahead of the database's"): Reason.Kind.NOT_COMPARED.saying("it does not compare " + change.scope().epochInMessages() + " with the claim's "
+                                        + (table.hasTicket() ? "ticket" : "epoch"))));
     }
 }

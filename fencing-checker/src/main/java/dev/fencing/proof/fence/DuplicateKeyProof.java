@@ -1,5 +1,6 @@
 package dev.fencing.proof.fence;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.Scope;
@@ -58,7 +59,7 @@ final class DuplicateKeyProof {
         List<Change> epoch = new ArrayList<>();
         for (Assignment assignment : assignments) {
             if (!scope.isTarget(assignment.qualifier().stream().toList())) {
-                return missing("the table of the assigned column " + assignment.column() + " cannot be determined");
+                return missing(Reason.Kind.COLUMN_OF_UNKNOWN_TABLE.saying("the table of the assigned column " + assignment.column() + " cannot be determined", assignment.column()));
             }
             List<Change> own = changes(
                     assignment.value(),
@@ -66,8 +67,8 @@ final class DuplicateKeyProof {
                     new Path(EpochBounds.nothing(), AffectedRows.everywhere()),
                     0);
             if (!own.isEmpty() && !epoch.isEmpty()) {
-                return missing("it assigns " + assignment.column() + " after " + scope.epochInMessages()
-                        + ", and MySQL assigns from left to right: the comparison already sees the new epoch");
+                return missing(Reason.Kind.ASSIGNED_AFTER_EPOCH.saying("it assigns " + assignment.column() + " after " + scope.epochInMessages()
+                        + ", and MySQL assigns from left to right: the comparison already sees the new epoch", assignment.column()));
             }
             if (assignment.column().equals(table.epochColumn())) {
                 epoch.addAll(own);
@@ -99,11 +100,11 @@ final class DuplicateKeyProof {
         predicates.forEach(
                 predicate -> common.keySet().retainAll(predicate.proved().keySet()));
         if (common.isEmpty()) {
-            return missing("its assignments compare " + scope.epochInMessages() + " with different tokens");
+            return missing(Reason.Kind.ASSIGNMENTS_DIFFER.saying("its assignments compare " + scope.epochInMessages() + " with different tokens"));
         }
         if (!epoch.isEmpty() && !changes.stream().allMatch(change -> isCovered(change, epoch))) {
             return new Verdict.NotAdvanced(
-                    "it changes rows in which it does not store the new " + scope.epochInMessages(),
+                    Reason.Kind.STORED_IN_SOME_ROWS.saying("it changes rows in which it does not store the new " + scope.epochInMessages()),
                     predicates.get(0).uses());
         }
         List<Verdict> stored = new ArrayList<>();
@@ -223,7 +224,7 @@ final class DuplicateKeyProof {
         return scope.isColumn(TermParser.parse(inner), column);
     }
 
-    private Verdict missing(String why) {
+    private Verdict missing(Reason why) {
         return new Verdict.MissingPredicate(why);
     }
 }

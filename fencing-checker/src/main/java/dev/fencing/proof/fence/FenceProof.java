@@ -1,5 +1,6 @@
 package dev.fencing.proof.fence;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.ProofRules;
@@ -39,7 +40,7 @@ public final class FenceProof {
             return new MergeProof(merge, table, rules, declarations).verdict();
         }
         return new Verdict.MissingPredicate(
-                "it cannot have a condition on " + rules.wording().column(table.epochColumn()));
+                Reason.Kind.CONDITION_IMPOSSIBLE.saying("it cannot have a condition on " + rules.wording().column(table.epochColumn())));
     }
 
     static Scope scope(Write.ToTable write, FencedTable table, ProofRules rules, List<TableReference> others) {

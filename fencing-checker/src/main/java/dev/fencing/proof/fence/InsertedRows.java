@@ -1,5 +1,6 @@
 package dev.fencing.proof.fence;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.EpochNames;
 import dev.fencing.proof.EpochUse;
@@ -43,15 +44,15 @@ public record InsertedRows(
         if (epoch < 0) {
             return fresh && rules.newRowsStartAtZero()
                     ? new Verdict.Fenced(List.of())
-                    : notAdvanced("it omits " + scope.epochInMessages());
+                    : notAdvanced(Reason.Kind.OMITTED.saying("it omits " + scope.epochInMessages()));
         }
         List<Verdict> verdicts = new ArrayList<>();
         for (Select row : rows) {
             verdicts.add(
                     row.values().size() == columns.size()
                             ? verdictOnEpoch(row, row.values().get(epoch))
-                            : notAdvanced("the value that it stores in " + scope.epochInMessages()
-                                    + " cannot be determined"));
+                            : notAdvanced(Reason.Kind.STORES_UNKNOWN.saying("the value that it stores in " + scope.epochInMessages()
+                                    + " cannot be determined")));
         }
         return Verdicts.mostSevere(verdicts);
     }
@@ -95,7 +96,7 @@ public record InsertedRows(
             return new Verdict.Fenced(List.of());
         }
         if (term instanceof Term.Default) {
-            return notAdvanced("it uses the default for " + scope.epochInMessages());
+            return notAdvanced(Reason.Kind.STORES_DEFAULT.saying("it uses the default for " + scope.epochInMessages()));
         }
         if (term instanceof Term.Column column) {
             Optional<Verdict> requiredEqual = requiredEqual(row, column);
@@ -109,8 +110,8 @@ public record InsertedRows(
         }
         return new Verdict.NotFromClaim(
                 value.tokens(),
-                "it sets " + scope.epochInMessages() + " to " + scope.wording().quote(value.tokens()) + ", which is "
-                        + value.kind());
+                Reason.Kind.STORES_OTHER_VALUE.saying("it sets " + scope.epochInMessages() + " to " + scope.wording().quote(value.tokens()) + ", which is "
+                        + value.kind(), scope.wording().quote(value.tokens())));
     }
 
     /**
@@ -152,7 +153,7 @@ public record InsertedRows(
         return source.name().flatMap(declarations::claim).isPresent();
     }
 
-    private static Verdict notAdvanced(String why) {
+    private static Verdict notAdvanced(Reason why) {
         return new Verdict.NotAdvanced(why, List.of());
     }
 }

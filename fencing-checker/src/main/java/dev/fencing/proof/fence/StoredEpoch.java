@@ -1,5 +1,6 @@
 package dev.fencing.proof.fence;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBounds.Bound;
 import dev.fencing.proof.EpochRef;
 import dev.fencing.proof.EpochUse;
@@ -49,7 +50,7 @@ public final class StoredEpoch {
                     && KeptEpoch.areKnown(assignments)) {
                 return new Verdict.Fenced(equalUses.get());
             }
-            return notAdvanced("it compares " + scope.epochInMessages() + " but does not set it");
+            return notAdvanced(Reason.Kind.NOT_STORED.saying("it compares " + scope.epochInMessages() + " but does not set it"));
         }
         // Check every assignment to the epoch column: if there are several, databases differ in which one takes effect.
         Set<EpochUse> uses = new LinkedHashSet<>();
@@ -68,11 +69,11 @@ public final class StoredEpoch {
             Tokens added = assignment.added().get();
             return new Verdict.NotFromClaim(
                     added,
-                    "it adds " + scope.wording().quote(added) + " to " + scope.epochInMessages()
-                            + " instead of storing the token");
+                    Reason.Kind.ADDS.saying("it adds " + scope.wording().quote(added) + " to " + scope.epochInMessages()
+                            + " instead of storing the token", scope.wording().quote(added)));
         }
         if (assignment.value().isEmpty()) {
-            return notAdvanced("the value that it stores in " + scope.epochInMessages() + " cannot be determined");
+            return notAdvanced(Reason.Kind.STORES_UNKNOWN.saying("the value that it stores in " + scope.epochInMessages() + " cannot be determined"));
         }
         Operand value = values.parse(assignment.value());
         Optional<EpochRef> ref = value.epoch().or(() -> greatest(value));
@@ -80,15 +81,15 @@ public final class StoredEpoch {
             return stored(ref.get(), all);
         }
         if (value.term() instanceof Term.Default || scope.isEpoch(value.term())) {
-            return notAdvanced("it leaves " + scope.epochInMessages() + " unchanged");
+            return notAdvanced(Reason.Kind.UNCHANGED.saying("it leaves " + scope.epochInMessages() + " unchanged"));
         }
         if (predicate.facts().isNull() && isZero(value.term())) {
             return new Verdict.Fenced(List.of());
         }
         return new Verdict.NotFromClaim(
                 value.tokens(),
-                "it sets " + scope.epochInMessages() + " to " + scope.wording().quote(value.tokens()) + ", which is "
-                        + value.kind());
+                Reason.Kind.STORES_OTHER_VALUE.saying("it sets " + scope.epochInMessages() + " to " + scope.wording().quote(value.tokens()) + ", which is "
+                        + value.kind(), scope.wording().quote(value.tokens())));
     }
 
     private Verdict stored(EpochRef ref, List<Assignment> all) {
@@ -99,12 +100,12 @@ public final class StoredEpoch {
         Bound bound = predicate.proved().get(ref.key());
         if (bound == null) {
             return new Verdict.NotAdvanced(
-                    "it compares " + scope.epochInMessages() + " with one value and sets it to another",
+                    Reason.Kind.STORES_OTHER_EPOCH.saying("it compares " + scope.epochInMessages() + " with one value and sets it to another"),
                     Stream.concat(predicate.uses().stream(), stored.stream()).toList());
         }
         if (bound.strength() == Strength.IN_SEQUENCE && !storesSequence(bound.sequence(), all)) {
-            return notAdvanced("it does not store the "
-                    + scope.sequence().map(scope.wording()::column).orElse("sequence number") + " that it compares");
+            return notAdvanced(Reason.Kind.SEQUENCE_NOT_STORED.saying("it does not store the "
+                    + scope.sequence().map(scope.wording()::column).orElse("sequence number") + " that it compares"));
         }
         return new Verdict.Fenced(
                 Stream.concat(bound.uses().stream(), stored.stream()).toList());
@@ -157,7 +158,7 @@ public final class StoredEpoch {
                 && scope.isTarget(assignment.qualifier().stream().toList());
     }
 
-    private Verdict notAdvanced(String why) {
+    private Verdict notAdvanced(Reason why) {
         return new Verdict.NotAdvanced(why, predicate.uses());
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.proof.fence;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.sql.Tokens;
 import java.util.List;
@@ -23,16 +24,16 @@ public sealed interface Verdict {
      * The write's condition does not prove that the row's epoch is older than the claim's. {@code why} is the reason,
      * worded to follow "because" in the finding's message.
      */
-    record MissingPredicate(String why) implements Verdict {}
+    record MissingPredicate(Reason why) implements Verdict {}
 
     /** The write compares or stores {@code value} where it needs the claim's epoch, as in {@code writer_epoch < 5}. */
-    record NotFromClaim(Tokens value, String why) implements Verdict {}
+    record NotFromClaim(Tokens value, Reason why) implements Verdict {}
 
     /**
      * The write is an insert, or an update with a valid epoch predicate, but it does not store the claim's epoch in the
      * row. A stale worker could therefore overwrite the row later.
      */
-    record NotAdvanced(String why, List<EpochUse> uses) implements Verdict {
+    record NotAdvanced(Reason why, List<EpochUse> uses) implements Verdict {
         public NotAdvanced {
             uses = List.copyOf(uses);
         }

@@ -1,5 +1,6 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.proof.fence.Verdict;
 import dev.fencing.rule.Rule;
@@ -41,7 +42,7 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                     ? Optional.of(Diagnostic.of(
                             Rule.UnfencedWrite,
                             subject + " and, on some databases, commits before the claim is checked.",
-                            "Use DELETE or INSERT in the fenced transaction."))
+                            "Use DELETE or INSERT in the fenced transaction.").keyed("ddl", kind))
                     : Optional.empty();
         }
         ClaimCheck.Result result =
@@ -51,12 +52,12 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                     .map(value -> Messages.boundToOther(kind, table.name(), value, declared.wording()));
         }
         String problem = result instanceof ClaimCheck.Flawed flawed
-                ? ", and its claim check " + flawed.why() + "."
+                ? ", and its claim check " + flawed.why().text() + "."
                 : " without checking the claim, and is not known to run in a fenced transaction.";
         return Optional.of(Diagnostic.of(
                 declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite,
                 subject + problem,
-                advice(write, result, declarations.claims().isEmpty())));
+                advice(write, result, declarations.claims().isEmpty())).keyed(kind, flawOf(result).key()));
     }
 
     /**
@@ -78,22 +79,24 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
         }
         ClaimCheck.Result result =
                 ClaimCheck.of(declared.step().statement().tokens(), write, declared.proofRules(), declarations);
-        Optional<String> problem = result instanceof ClaimCheck.Checked checked
+        Optional<Reason> problem = result instanceof ClaimCheck.Checked checked
                 ? bindings.other(checked.uses())
-                        .map(value -> "its claim check is bound to " + value + ", not to the claim's epoch")
-                : Optional.of(
-                        result instanceof ClaimCheck.Flawed flawed
-                                ? "its claim check " + flawed.why()
-                                : "it does not check the claim");
-        return problem.filter(any -> declarations.claims().isEmpty()
+                        .map(value -> Reason.Kind.BOUND_TO_OTHER.saying("its claim check is bound to " + value + ", not to the claim's epoch", value))
+                : Optional.of(flawOf(result));
+return problem.filter(any -> declarations.claims().isEmpty()
                         || !declared.isTopLevel()
                         || !origin.context().values().commitWithCheck())
                 .map(reason -> Diagnostic.of(
                         Rule.UnfencedInsert,
                         "A stale worker can add a row to " + declared.tableInMessages() + " with this "
-                                + WriteKindNames.of(write) + ": " + reason + ".",
-                        advice(write, result, false)));
+                                + WriteKindNames.of(write) + ": " + reason.text() + ".",
+                        advice(write, result, false)).keyed(WriteKindNames.of(write), reason.key()));
     }
+
+private static Reason flawOf(ClaimCheck.Result result) {
+return result instanceof ClaimCheck.Flawed flawed ? new Reason(flawed.why().kind(), flawed.why().details(), "its claim check " + flawed.why().text())
+: Reason.Kind.NO_CLAIM_CHECK.saying("it does not check the claim");
+}
 
     /**
      * Whether the write runs in a fenced transaction. A write in the body of a routine or trigger does not count: it

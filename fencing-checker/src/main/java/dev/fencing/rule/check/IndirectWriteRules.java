@@ -57,6 +57,6 @@ record IndirectWriteRules(SqlOrigin origin, WriteChecker writes, ClaimCheckRules
         return claimChecks
                 .transaction(write, table)
                 .map(each ->
-                        Diagnostic.of(Rule.IndirectWrite, each.message() + " " + how.explanation(), each.advice()));
+                        Diagnostic.of(Rule.IndirectWrite, each.message() + " " + how.explanation(), each.advice()).keyed(each.key(), how.links()));
     }
 }

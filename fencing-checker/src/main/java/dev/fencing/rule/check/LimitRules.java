@@ -105,7 +105,7 @@ final class LimitRules {
                         : origin.wording(tables.get(0)).table(tables.get(0)))
                 + " and was not analysed: it exceeds the limit of " + limit.description() + ".";
         Diagnostic diagnostic =
-                Diagnostic.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, ADVICE);
+                Diagnostic.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, ADVICE).keyed(limit);
         Tokens at = write.at();
         return new PendingResult(
                 step,

@@ -27,7 +27,7 @@ final class NonJobRules {
             return Optional.of(Diagnostic.of(
                     Rule.UnfencedWrite,
                     subject + "bypasses the row guards of " + declared.tableInMessages() + ".",
-                    "Use DELETE or INSERT."));
+                    "Use DELETE or INSERT.").keyed("ddl", WriteKindNames.of(write)));
         }
         if (!table.hasEpochColumn() || KeptEpoch.holds(write, table)) {
             return Optional.empty();
@@ -41,7 +41,7 @@ final class NonJobRules {
                 Rule.UnfencedWrite,
                 subject + "may change the epoch of " + declared.tableInMessages()
                         + " rows. A lower epoch admits stale workers, and a higher one locks out later claims.",
-                "Use an UPDATE or INSERT that names its columns, and leave out " + columns + "."));
+                "Use an UPDATE or INSERT that names its columns, and leave out " + columns + ".").keyed("changes epoch", WriteKindNames.of(write)));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.claim.ClaimProof;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
@@ -65,7 +66,7 @@ record RejectedJobWrite(
                                 origin.commentStyle(), protocol.table().name()));
     }
 
-    Diagnostic ofClaim(String reason) {
+    Diagnostic ofClaim(Reason reason) {
         Diagnostic plain =
                 ClaimMessages.claim(protocol.table(), declared.write(), reason, nextEpoch, declared.wording());
         List<String> writtenBack = ClaimWrites.writtenBack(target, declared.write());
@@ -118,7 +119,7 @@ record RejectedJobWrite(
     }
 
     /** {@code mayBeRequest} is set for an update that would be correct in a {@code @NonJobWriter}. */
-    Diagnostic ofAcknowledgement(String reason, boolean mayBeRequest) {
+    Diagnostic ofAcknowledgement(Reason reason, boolean mayBeRequest) {
         ClaimTable table = protocol.table();
         Write.ToTable write = declared.write();
         Wording wording = declared.wording();
@@ -296,12 +297,12 @@ record RejectedJobWrite(
     }
 
     private Advice ofOperator(boolean annotationIsEnough) {
+boolean needsNoEnding = annotationIsEnough || declared.write() instanceof Write.Delete;
         Wording wording = declared.wording();
         return Advice.of("")
                 .appendCode(language ->
                         language.nonJobWriter(wording.table(protocol.table().name()), false))
-                .append(
-                        annotationIsEnough || declared.write() instanceof Write.Delete
+                .keyed("operator", needsNoEnding).append(needsNoEnding
                                 ? "."
                                 : ", and also set " + ending() + ", which stops a running worker.");
     }
@@ -326,11 +327,8 @@ record RejectedJobWrite(
                 && declared.write() instanceof Write.UpdateOrDelete;
     }
 
-    /**
-     * A baseline's fingerprint of a dynamic statement depends on which of its variants have equal findings. So their
-     * texts must go on differing in the same cases as in earlier releases.
-     */
-    private boolean hasOneText() {
+    /** A fix that fits one variant of a dynamic statement may not fit the others. */
+private boolean hasOneText() {
         return hasCallers() && origin.canReplaceStatement();
     }
 

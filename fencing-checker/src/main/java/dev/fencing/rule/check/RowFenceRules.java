@@ -1,5 +1,6 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.proof.fence.Verdict;
@@ -85,9 +86,8 @@ record RowFenceRules(
     private Optional<Diagnostic> diagnose(DeclaredWrite write, FencedTable table, Verdict verdict) {
         WrittenTable target = write.target();
         boolean epochHidden = target.epochColumn().isEmpty();
-        String reason = epochHidden
-                ? "its target " + target.name() + " does not expose " + table.epochColumn()
-                : reason(verdict);
+        Reason reason = epochHidden
+                ? Reason.Kind.HIDDEN_BY_VIEW.saying("its target " + target.name() + " does not expose " + table.epochColumn(), target.name().toString()): reason(verdict);
         Optional<Diagnostic> diagnostic = diagnose(write, table, verdict, reason);
         if (write.isIndirect()) {
             return diagnostic.map(any -> Messages.trigger(
@@ -103,7 +103,7 @@ record RowFenceRules(
                 : diagnostic;
     }
 
-    private Optional<Diagnostic> diagnose(DeclaredWrite write, FencedTable table, Verdict verdict, String reason) {
+    private Optional<Diagnostic> diagnose(DeclaredWrite write, FencedTable table, Verdict verdict, Reason reason) {
         String kind = write.kind();
         if (verdict instanceof Verdict.Fenced fenced) {
             return boundToOther(write, table, fenced.uses());
@@ -128,7 +128,7 @@ record RowFenceRules(
                 .map(value -> Messages.boundToOther(write.kind(), table.name(), value, write.wording()));
     }
 
-    private static String reason(Verdict verdict) {
+    private static Reason reason(Verdict verdict) {
         if (verdict instanceof Verdict.MissingPredicate missing) {
             return missing.why();
         }
@@ -137,6 +137,6 @@ record RowFenceRules(
         }
         return verdict instanceof Verdict.NotAdvanced notAdvanced
                 ? notAdvanced.why()
-                : "the epoch does not come from the claim";
+                : Reason.Kind.BOUND_TO_OTHER.saying("the epoch does not come from the claim");
     }
 }

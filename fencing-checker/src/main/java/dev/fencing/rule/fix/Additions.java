@@ -28,7 +28,7 @@ final class Additions {
      *
      * @return empty if adding clauses is not enough, because existing SQL has to be replaced
      */
-    static Optional<String> to(
+    static Optional<Advice> to(
             Write.ToTable write, FencedTable table, Verdict verdict, SqlOrigin origin, Wording wording) {
         String column = table.epochColumn();
         String epoch = epochParameter(write, column, origin, wording);
@@ -38,9 +38,9 @@ final class Additions {
             return Optional.empty();
         }
         if (write instanceof Write.Update update) {
-            List<String> additions = new ArrayList<>();
+            List<Advice> additions = new ArrayList<>();
             if (!assigns(update.assignments(), column)) {
-                additions.add("to its SET list: " + column + " = " + epoch);
+                additions.add(Advice.of("to its SET list: " + column + " = " + epoch).keyed("set", epoch));
             }
             if (!conditionIsFenced) {
                 additions.add(toCondition(update.condition(), predicate));
@@ -54,7 +54,7 @@ final class Additions {
                 && insert.onExisting() instanceof Write.OnExisting.Fails
                 && insert.columns().filter(columns -> !columns.contains(column)).isPresent();
         return plain
-                ? instructions(origin, List.of("to its columns: " + column, "to each row of its values: " + epoch))
+                ? instructions(origin, List.of(Advice.of("to its columns: " + column), Advice.of("to each row of its values: " + epoch).keyed("values", epoch)))
                 : Optional.empty();
     }
 
@@ -62,7 +62,7 @@ final class Additions {
      * Describes what to add to a write to a claim table: a claim must increment the epoch, and any other write must
      * compare the epoch in its condition.
      */
-    static Optional<String> to(
+    static Optional<Advice> to(
             Write.ToTable write,
             ClaimTable table,
             boolean isClaim,
@@ -75,8 +75,8 @@ final class Additions {
             return write instanceof Write.Update update && !table.hasTicket() && !assigns(update.assignments(), column)
                     ? instructions(
                             origin,
-                            List.of("to its SET list: " + column + " = "
-                                    + counters.nextValues().getOrDefault(column, column + " + 1")))
+                            List.of(Advice.of("to its SET list: " + column + " = "
+                                    + counters.nextValues().getOrDefault(column, column + " + 1")).keyed("raise")))
                     : Optional.empty();
         }
         String predicate = column + " = " + epochParameter(write, column, origin, wording) + also;
@@ -91,18 +91,16 @@ final class Additions {
                 .orElse(Advice.DEFAULT_EPOCH);
     }
 
-    private static String toCondition(Condition condition, String predicate) {
-        return "to its condition: " + (condition.parts().isEmpty() ? "" : "AND ") + predicate;
+    private static Advice toCondition(Condition condition, String predicate) {
+        return Advice.of("to its condition: " + (condition.parts().isEmpty() ? "" : "AND ") + predicate).keyed("where", condition.parts().isEmpty(), predicate);
     }
 
     private static boolean assigns(List<Assignment> assignments, String column) {
         return assignments.stream().anyMatch(assignment -> assignment.column().equals(column));
     }
 
-    private static Optional<String> instructions(SqlOrigin origin, List<String> additions) {
-        return additions.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Outside any " + Messages.dynamicElement(origin.notation()) + ", add "
-                        + String.join(", and ", additions) + ".");
+    private static Optional<Advice> instructions(SqlOrigin origin, List<Advice> additions) {
+        return additions.stream().reduce((first, second) -> first.append(", and ").append(second))
+.map(all -> Advice.of("Outside any " + Messages.dynamicElement(origin.notation()) + ", add ").append(all).append("."));
     }
 }

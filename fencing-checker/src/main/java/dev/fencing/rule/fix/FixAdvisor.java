@@ -176,14 +176,14 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
                 .map(fix -> diagnostic.withStatement(fix.statement(), fix.edits()));
     }
 
-    private Diagnostic withAdditions(Diagnostic diagnostic, String epochColumn, Optional<String> additions) {
-        // The text must be the same with and without an OR until the variants are merged, or fingerprints would change.
+    private Diagnostic withAdditions(Diagnostic diagnostic, String epochColumn, Optional<Advice> additions) {
+        
         boolean hasOr = diagnostic.rule() == Rule.MissingEpochPredicate
                 && (new MisplacedOr(epochColumn).isIn(write)
                         || Condition.partsOf(write).stream()
                                 .anyMatch(part -> BooleanExpression.of(part, false) instanceof BooleanExpression.Or));
         return diagnostic.withAdvice(additions
-                .map(Advice::of)
+                
                 .map(advice -> hasOr ? advice.as(FixKind.ADD_BESIDE_OR) : advice)
                 .orElseGet(() -> diagnostic.advice().withEpoch(origin.placeholder())));
     }

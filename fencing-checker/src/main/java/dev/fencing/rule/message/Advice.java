@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  *
  * @param epoch the spelling of the epoch parameter, such as {@code ?} or <code>#{epoch}</code>
  * @param fullStop whether to append a full stop; false if the text ends with SQL that the user may copy
+ * @param key see {@link VariantKey}
  */
-public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullStop) {
+public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullStop, String key) {
 
     /** The epoch parameter that advice shows if the style of the statement's parameters is unknown. */
     public static final String DEFAULT_EPOCH = ":epoch";
@@ -34,7 +35,7 @@ public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullS
     }
 
     public static Advice of(String text) {
-        return new Advice(FixKind.OTHER, List.of(new Text(text)), DEFAULT_EPOCH, false);
+        return new Advice(FixKind.OTHER, List.of(new Text(text)), DEFAULT_EPOCH, false, "");
     }
 
     /** Appends text, before the full stop if there is one. */
@@ -44,8 +45,11 @@ public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullS
 
     /** Appends other advice, whose kind applies if this has none. */
     public Advice append(Advice other) {
-        return with(other.parts.stream()).as(kind == FixKind.OTHER ? other.kind : kind);
-    }
+        return with(other.parts.stream()).as(kind == FixKind.OTHER ? other.kind : kind).withKey(key + other.key);
+}
+
+/** Adds to the {@link VariantKey}. */
+public Advice keyed(Object... facts) { return withKey(key + VariantKey.of(facts)); }
 
     public Advice appendCode(Function<Language, String> code) {
         return with(Stream.of(new Code(code.apply(Language.JAVA), code.apply(Language.KOTLIN))));
@@ -62,15 +66,15 @@ public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullS
     }
 
     public Advice as(FixKind other) {
-        return new Advice(other, parts, epoch, fullStop);
+        return new Advice(other, parts, epoch, fullStop, key);
     }
 
     public Advice withFullStop(boolean present) {
-        return new Advice(kind, parts, epoch, present);
+        return new Advice(kind, parts, epoch, present, key);
     }
 
     public Advice withEpoch(String spelling) {
-        return new Advice(kind, parts, spelling, fullStop);
+        return new Advice(kind, parts, spelling, fullStop, key);
     }
 
     public boolean mentionsEpoch() {
@@ -85,13 +89,15 @@ public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullS
                 .collect(Collectors.joining());
     }
 
-    private Advice filled() {
-        return of("").as(kind)
+    private Advice withKey(String other) { return new Advice(kind, parts, epoch, fullStop, other); }
+
+private Advice filled() {
+        return of("").as(kind).withKey(key)
                 .with(parts.stream().map(part -> part instanceof Epoch ? new Text(epoch) : part))
                 .append(fullStop ? "." : "");
     }
 
     private Advice with(Stream<Part> more) {
-        return new Advice(kind, Stream.concat(parts.stream(), more).toList(), epoch, fullStop);
+        return new Advice(kind, Stream.concat(parts.stream(), more).toList(), epoch, fullStop, key);
     }
 }

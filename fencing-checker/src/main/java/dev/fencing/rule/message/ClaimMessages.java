@@ -1,5 +1,6 @@
 package dev.fencing.rule.message;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Rule;
@@ -34,7 +35,7 @@ public final class ClaimMessages {
                 .append(allowance(table, wording));
     }
 
-    public static Diagnostic claim(ClaimTable table, Write write, String reason, String nextEpoch, Wording wording) {
+    public static Diagnostic claim(ClaimTable table, Write write, Reason reason, String nextEpoch, Wording wording) {
         String epoch = wording.column(table.epochColumn());
         boolean onDuplicateKey =
                 write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns;
@@ -49,14 +50,15 @@ public final class ClaimMessages {
                                         ? "Add FOR UPDATE to the subquery, which must select only a free row:"
                                         : "Claim only a free row:")
                                 + " WHERE … AND (" + claimable(table, wording) + ")";
-        return Diagnostic.of(
+        Advice advice = table.hasTicket() || onDuplicateKey ? Advice.of(fix).keyed("claim", !table.hasTicket())
+: Advice.of(fix).keyed("claim", ClaimWrites.increments(table, write), ClaimWrites.hasUnlockedQuery(write));
+EpochSubstitute substitute = EpochSubstitute.in(table, write);
+return Diagnostic.of(
                 Rule.UnfencedClaim,
-                "This claim of " + wording.table(table.name()) + " is not fenced because " + reason + "."
-                        + epochSubstitute(table, Condition.partsOf(write)),
+                "This claim of " + wording.table(table.name()) + " is not fenced because " + reason.text() + "."
+                        + substitute.sentence,
                 ClaimWrites.mayEndClaim(table, write)
-                        ? Advice.of(fix + ". If the holder runs it, add AND " + epoch + " = ")
-                                .appendEpoch()
-                        : Advice.of(fix));
+                        ? advice.append(". If the holder runs it, add AND " + epoch + " = ").appendEpoch().keyed("or holder") : advice).keyed(reason.key(), substitute);
     }
 
     /**
@@ -105,12 +107,14 @@ public final class ClaimMessages {
      * and expired, because a finished one may have an expired lease too.
      */
     public static String free(ClaimTable table, Write write, Wording wording) {
-        return table.hasStatus() && table.hasLease() && ClaimWrites.mayRelease(table, write)
+        return releases(table, write)
                 ? statusIn(table, table.claimedStatuses(), wording) + " AND " + expired(table, wording)
                 : unheld(table, wording);
     }
 
-    static String unheld(ClaimTable table, Wording wording) {
+    private static boolean releases(ClaimTable table, Write write) { return table.hasStatus() && table.hasLease() && ClaimWrites.mayRelease(table, write); }
+
+static String unheld(ClaimTable table, Wording wording) {
         return table.hasStatus()
                 ? wording.column(table.statusColumn()) + " NOT IN " + claimedStatuses(table)
                 : unleased(table, wording);
@@ -120,22 +124,24 @@ public final class ClaimMessages {
         return wording.column(table.leaseColumn()) + " IS NULL OR " + expired(table, wording);
     }
 
-    /**
-     * Returns a sentence explaining why an owner name or attempt counter cannot replace an epoch. It is empty if the
-     * clauses mention none of these.
-     */
-    private static String epochSubstitute(ClaimTable table, List<Tokens> clauses) {
-        if (table.hasTicket()) {
-            return "";
-        } else if (ClaimWrites.mentionsOwner(clauses)) {
-            return " An owner's name is the same for each of its claims.";
-        }
-        return ClaimWrites.mentionsAttempts(clauses)
-                ? " An attempt counter cannot order claims unless it is the declared epoch."
-                : "";
-    }
+    /** What a condition compares instead of an epoch, with the sentence that says why that is not enough. */
+private enum EpochSubstitute {
+NONE(""),
+OWNER(" An owner's name is the same for each of its claims."),
+ATTEMPTS(" An attempt counter cannot order claims unless it is the declared epoch.");
 
-    /** Reports a claim whose status is missing from the table's declaration. */
+private final String sentence;
+
+EpochSubstitute(String sentence) { this.sentence = sentence; }
+
+static EpochSubstitute in(ClaimTable table, Write write) {
+List<Tokens> clauses = Condition.partsOf(write);
+if (table.hasTicket()) { return NONE; } else if (ClaimWrites.mentionsOwner(clauses)) { return OWNER; }
+return ClaimWrites.mentionsAttempts(clauses) ? ATTEMPTS : NONE;
+}
+}
+
+/** Reports a claim whose status is missing from the table's declaration. */
     public static Diagnostic undeclaredStatus(ClaimTable table, String status, Wording wording) {
         // The default was not chosen by the user, so the right declaration does not keep it.
         List<String> held = Stream.concat(
@@ -153,7 +159,7 @@ public final class ClaimMessages {
                         "Declare claimedStatuses = " + (held.size() == 1 ? quoted : "{" + quoted + "}")
                                 + " in @ClaimTable, or " + String.join("|", held)
                                 + " as the fourth setting of the option claimTables.")
-                .fixedBy(FixKind.DECLARE_STATUS);
+                .fixedBy(FixKind.DECLARE_STATUS).keyed("undeclared", status);
     }
 
     /** Reports a DELETE of a job whose next claim would insert the row again, and so reuse an old epoch. */
@@ -169,7 +175,7 @@ public final class ClaimMessages {
                                         + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY
                                                 ? " = CURRENT_TIMESTAMP"
                                                 : " = NULL"))
-                        + " WHERE …");
+                        + " WHERE …").keyed("restart");
     }
 
     /** Reports a write that binds {@code what}, a Java value that is not an epoch, to the epoch column. */
@@ -178,7 +184,7 @@ public final class ClaimMessages {
                 Rule.UnfencedClaim,
                 "This statement sets " + table.name() + "." + wording.column(table.epochColumn()) + " to " + what
                         + ", so an epoch may be issued twice.",
-                "Leave " + wording.column(table.epochColumn()) + " out of the SET list: only a claim changes it.");
+                "Leave " + wording.column(table.epochColumn()) + " out of the SET list: only a claim changes it.").keyed("stores", what);
     }
 
     public static Diagnostic claimOutside(ClaimTable table, Optional<InterfaceMethod> method, Wording wording) {
@@ -189,43 +195,43 @@ public final class ClaimMessages {
                         method.map(m -> "Annotate " + m.name() + " with @ClaimStatement")
                                         .orElse("Move it into a method annotated @ClaimStatement")
                                 + ".")
-                .fixedBy(FixKind.MARK_CLAIM);
+                .fixedBy(FixKind.MARK_CLAIM).keyed("unmarked");
     }
 
     /**
      * If the statement {@code hasCallers} in Java, then {@link CallerFixes} adds the fixes for code without a claim.
      */
     public static Diagnostic acknowledgement(
-            ClaimTable table, Write write, String reason, String nextEpoch, Wording wording, boolean hasCallers) {
+            ClaimTable table, Write write, Reason reason, String nextEpoch, Wording wording, boolean hasCallers) {
         String comparison = wording.column(table.epochColumn()) + " = ";
         String problem = "This write to " + wording.table(table.name())
-                + " may change a row that another worker holds because " + reason + ".";
+                + " may change a row that another worker holds because " + reason.text() + ".";
         if (ClaimWrites.discardsRows(write)) {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
                     problem + " Removing or replacing rows restarts their epochs.",
-                    "Update the rows instead.");
+                    "Update the rows instead.").keyed(reason.key(), "discards");
         }
         String onlyFree = "AND (" + free(table, write, wording) + ")";
         if (ClaimWrites.isByNonHolder(table, write)) {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
                     problem,
-                    "Change only unclaimed rows: " + onlyFree
+                    Advice.of("Change only unclaimed rows: " + onlyFree
                             + (hasCallers
                                     ? ""
                                     : ". To stop a running job, also set " + ending(table, nextEpoch, wording)
-                                            + " in a method with @NonJobWriter."));
+                                            + " in a method with @NonJobWriter.")).keyed("only free", releases(table, write))).keyed(reason.key(), EpochSubstitute.NONE);
         }
-        String epochSubstitute = epochSubstitute(table, Condition.partsOf(write));
+        EpochSubstitute substitute = EpochSubstitute.in(table, write);
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
-                problem + epochSubstitute,
+                problem + substitute.sentence,
                 Advice.of(
                                 ClaimWrites.hasNoCondition(write)
                                         ? "Select the job by key and epoch: WHERE <its key> AND " + comparison
                                         : "Add to its condition: AND " + comparison)
-                        .appendEpoch());
+                        .appendEpoch().keyed("compare", ClaimWrites.hasNoCondition(write))).keyed(reason.key(), substitute);
     }
 
     /** Reports a write by a {@code @NonJobWriter} that changes a claim without its holder noticing. */
@@ -234,7 +240,7 @@ public final class ClaimMessages {
                 Rule.UnfencedAcknowledgement,
                 "This write of a @NonJobWriter may change a claim in " + wording.table(table.name())
                         + " without its holder noticing.",
-                "Also set " + ending(table, nextEpoch, wording) + ", which stops a running worker.");
+                "Also set " + ending(table, nextEpoch, wording) + ", which stops a running worker.").keyed("unnoticed");
     }
 
     /**
@@ -243,10 +249,10 @@ public final class ClaimMessages {
     public static Diagnostic orUnclaimed(ClaimTable table, Write write, Diagnostic usual, Wording wording) {
         return ClaimWrites.discardsRows(write)
                         || ClaimWrites.isByNonHolder(table, write)
-                        || !epochSubstitute(table, Condition.partsOf(write)).isEmpty()
+                        || EpochSubstitute.in(table, write) != EpochSubstitute.NONE
                 ? usual
                 : usual.withAlternative(
-                        "-- If its caller has no claim, add instead: AND (" + free(table, write, wording) + ")");
+                        Advice.of("-- If its caller has no claim, add instead: AND (" + free(table, write, wording) + ")").keyed("or unclaimed", releases(table, write)));
     }
 
     /** Returns the assignment by which code without a claim ends one. */
@@ -263,7 +269,7 @@ public final class ClaimMessages {
                 "Add the key to its condition:"
                         + table.declaredKey().stream()
                                 .map(column -> " AND " + wording.column(column) + " = …")
-                                .collect(Collectors.joining()));
+                                .collect(Collectors.joining())).keyed("no key");
     }
 
     /** Reports a statement of the holder whose epoch parameter is bound to another value. */
@@ -279,8 +285,8 @@ public final class ClaimMessages {
     /** Adds a second suggestion to a write that code without a claim may make. */
     public static Diagnostic orNonJobWriter(ClaimTable table, Diagnostic diagnostic) {
         return diagnostic.withAlternative(
-                "-- Or, if no worker runs it, annotate its method with @NonJobWriter(tables = \"" + table.name()
-                        + "\", reason = \"…\")");
+                Advice.of("-- Or, if no worker runs it, annotate its method with @NonJobWriter(tables = \"" + table.name()
+                        + "\", reason = \"…\")").keyed("or operator"));
     }
 
     /**
@@ -293,6 +299,6 @@ public final class ClaimMessages {
         }
         String alternative =
                 "-- Or, for a caller without an epoch, add only: AND (" + free(table, write, wording) + ")";
-        return diagnostic.withAlternative(alternative);
+        return diagnostic.withAlternative(Advice.of(alternative).keyed("or cancel", releases(table, write)));
     }
 }

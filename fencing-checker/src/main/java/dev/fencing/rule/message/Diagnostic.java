@@ -17,9 +17,10 @@ import java.util.Optional;
  * @param edits the source edits that fix it, if they are known
  * @param isSummary whether all violations with this diagnostic are reported together, as one finding
  * @param order the order of statements that shows it, if it depends on others
+ * @param key the {@link VariantKey} of the problem, without that of the advice
  */
 public record Diagnostic(
-        Rule rule, String message, Advice advice, List<Edit> edits, boolean isSummary, Optional<Interleaving> order) {
+        Rule rule, String message, Advice advice, List<Edit> edits, boolean isSummary, Optional<Interleaving> order, String key) {
 
     public Diagnostic {
         edits = List.copyOf(edits);
@@ -30,18 +31,21 @@ public record Diagnostic(
     }
 
     public static Diagnostic of(Rule rule, String message, Advice advice) {
-        return new Diagnostic(rule, message, advice, List.of(), false, Optional.empty());
+        return new Diagnostic(rule, message, advice, List.of(), false, Optional.empty(), "");
     }
 
     /** Creates a diagnostic that several violations share, so that they are reported as one finding. */
     public static Diagnostic summary(Rule rule, String message, String advice) {
-        return new Diagnostic(rule, message, Advice.of(advice), List.of(), true, Optional.empty());
+        return new Diagnostic(rule, message, Advice.of(advice), List.of(), true, Optional.empty(), "");
     }
 
     /** Returns a copy with other advice and no edits. */
     public Diagnostic withAdvice(Advice other) {
-        return of(rule, message, other);
-    }
+        return new Diagnostic(rule, message, other, List.of(), false, Optional.empty(), key);
+}
+
+/** Adds to the {@link VariantKey}. */
+public Diagnostic keyed(Object... facts) { return new Diagnostic(rule, message, advice, edits, isSummary, order, key + VariantKey.of(facts)); }
 
     /**
      * Returns a copy whose advice has a further step on a new line. The copy has no edits, because they would not
@@ -60,20 +64,20 @@ public record Diagnostic(
     }
 
     Diagnostic withAlternative(Advice alternative) {
-        return new Diagnostic(rule, message, advice.appendLine(alternative), edits, isSummary, order);
+        return new Diagnostic(rule, message, advice.appendLine(alternative), edits, isSummary, order, key);
     }
 
     public Diagnostic fixedBy(FixKind kind) {
-        return new Diagnostic(rule, message, advice.as(kind), edits, isSummary, order);
+        return new Diagnostic(rule, message, advice.as(kind), edits, isSummary, order, key);
     }
 
     /** Returns a copy that shows the corrected statement instead of instructions. */
     public Diagnostic withStatement(String corrected, List<Edit> sourceEdits) {
-        return new Diagnostic(rule, message, Advice.of(corrected), sourceEdits, isSummary, order);
+        return new Diagnostic(rule, message, Advice.of(corrected).keyed(corrected), sourceEdits, isSummary, order, key);
     }
 
     Diagnostic shownBy(Interleaving steps) {
-        return new Diagnostic(rule, message, advice, edits, isSummary, Optional.of(steps));
+        return new Diagnostic(rule, message, advice, edits, isSummary, Optional.of(steps), key);
     }
 
     /** Returns the finding for a range of a file. */
@@ -88,6 +92,6 @@ public record Diagnostic(
                         Optional.of(advice.text(Language.of(path))),
                         edits)
                 .fixedBy(advice.kind())
-                .shownBy(order);
+                .shownBy(order).ofVariants(VariantKey.of(key, advice.key()));
     }
 }

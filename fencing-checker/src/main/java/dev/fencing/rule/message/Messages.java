@@ -1,5 +1,6 @@
 package dev.fencing.rule.message;
 
+import dev.fencing.proof.Reason;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
@@ -30,7 +31,7 @@ public final class Messages {
                 Rule.UnparsableSql,
                 "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + write.why() + ".",
                 Advice.of("Correct the statement.")
-                        .as(write.isIncomplete() ? FixKind.COMPLETE_STATEMENT : FixKind.OTHER));
+                        .as(write.isIncomplete() ? FixKind.COMPLETE_STATEMENT : FixKind.OTHER)).keyed("unparsable", kind, write.why());
     }
 
     /** Whether a finding of {@link #unparsable} is about a statement that every database rejects. */
@@ -49,7 +50,7 @@ public final class Messages {
         return Diagnostic.of(
                 Rule.UnverifiableWrite,
                 "The target table of this " + kind + " is computed at run time and may be " + which + ".",
-                "Use a constant table name.");
+                "Use a constant table name.").keyed(kind, few ? names : tables.size());
     }
 
     public static Diagnostic unknownSql() {
@@ -79,7 +80,7 @@ public final class Messages {
                     .append(kind.equals("INSERT") ? "." : " and returns the update count.");
         }
         return Diagnostic.of(
-                Rule.UnfencedWrite, "This " + kind + " writes " + name + " outside a @FencedWrite method.", advice);
+                Rule.UnfencedWrite, "This " + kind + " writes " + name + " outside a @FencedWrite method.", advice).keyed("unmarked", kind);
     }
 
     /** A mapper or repository method has no body to move, so the advice is to annotate it. */
@@ -103,7 +104,7 @@ public final class Messages {
                 Rule.UnfencedWrite,
                 "This " + kind + " writes " + name + ", which the method's @FencedWrite does not name.",
                 "Add \"" + name + "\" to the @FencedWrite of "
-                        + origin.java().method().map(InterfaceMethod::name).orElse("the method") + ".");
+                        + origin.java().method().map(InterfaceMethod::name).orElse("the method") + ".").keyed("not named", kind);
     }
 
     public static Diagnostic outsideRepository(String kind, FencedTable table, String repository, Wording wording) {
@@ -111,7 +112,7 @@ public final class Messages {
                 Rule.UnfencedWrite,
                 "This " + kind + " writes " + wording.table(table.name()) + " outside its declared repository, "
                         + repository + ".",
-                "Call a @FencedWrite method of " + repository + " instead.");
+                "Call a @FencedWrite method of " + repository + " instead.").keyed("repository", kind);
     }
 
     public static Diagnostic neverFenced(String kind, FencedTable table, Wording wording) {
@@ -130,7 +131,7 @@ public final class Messages {
                 Rule.UnfencedWrite,
                 kind + " cannot have an epoch predicate, so a stale worker can overwrite " + wording.table(table.name())
                         + ".",
-                instead.withFullStop(true));
+                instead.withFullStop(true)).keyed("never fenced", kind);
     }
 
     /**
@@ -143,24 +144,21 @@ public final class Messages {
             String kind,
             FencedTable table,
             Optional<TableName> firesOn,
-            String reason,
+            Reason reason,
             Optional<String> epoch,
             Wording wording) {
         return Diagnostic.of(
                 Rule.IndirectWrite,
                 "A trigger or rule" + firesOn.map(name -> " on " + name).orElse("") + " writes " + table.name()
-                        + ", and its " + kind + " is not fenced because " + reason + ".",
+                        + ", and its " + kind + " is not fenced because " + reason.text() + ".",
                 epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn()
                                 + wording.escaped(" < ") + session)
-                        .orElse("Write " + table.name() + " from the code that holds the claim."));
+                        .orElse("Write " + table.name() + " from the code that holds the claim.")).keyed("trigger", kind, firesOn, reason.key());
     }
 
     /**
      * Reports a mapper UPDATE that sets only the epoch column. Its usual purpose is to mark the row with the claim's
      * epoch, not to reset epochs.
-     *
-     * <p>The text must be the same for every SQL string that a dynamic statement can produce. Only equal findings are
-     * merged, and merging affects the fingerprint by which a baseline recognises the finding.
      */
     public static Diagnostic resetInMapper(FencedTable table, SqlOrigin origin) {
         return Diagnostic.of(
@@ -169,7 +167,7 @@ public final class Messages {
                 "To stamp the row, store " + origin.placeholder() + " and require "
                         + predicate(table, origin.placeholder(), origin.wording(table.name())) + " outside any "
                         + dynamicElement(origin.notation())
-                        + ". To reset epochs, set the claim counter too.");
+                        + ". To reset epochs, set the claim counter too.").keyed("only epoch");
     }
 
     public static Diagnostic reset(DeclaredTable table) {
@@ -180,29 +178,28 @@ public final class Messages {
                 table.name() + "." + column + " is reset without " + other
                         + ", which can reject valid writes or admit stale ones.",
                 "Set both in one transaction, and lower neither. To backfill missing epochs, add WHERE " + column
-                        + " IS NULL.");
+                        + " IS NULL.").keyed("reset");
     }
 
-    public static Diagnostic missingPredicate(String kind, FencedTable table, String reason, Wording wording) {
+    public static Diagnostic missingPredicate(String kind, FencedTable table, Reason reason, Wording wording) {
         return Diagnostic.of(
                 Rule.MissingEpochPredicate,
-                "This " + kind + preposition(kind) + wording.table(table.name()) + " is not fenced because " + reason
-                        + ".",
-                withPredicate("Add to its condition: ", table, wording));
+                "This " + kind + preposition(kind) + wording.table(table.name()) + " is not fenced because " + reason.text() + ".",
+                withPredicate("Add to its condition: ", table, wording).keyed("add predicate")).keyed(kind, reason.key());
     }
 
     /** Returns the advice for a write through a view that hides the epoch column. */
     public static Advice throughView(FencedTable table, TableName view) {
         return Advice.of(
-                "Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn() + ".");
+                "Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn() + ".").keyed("view", view);
     }
 
-    public static Diagnostic notFromClaim(String kind, FencedTable table, String reason, SqlOrigin origin) {
+    public static Diagnostic notFromClaim(String kind, FencedTable table, Reason reason, SqlOrigin origin) {
         Wording wording = origin.wording(table.name());
         return Diagnostic.of(
                 Rule.EpochNotFromClaim,
                 "The epoch in this " + kind + preposition(kind) + wording.table(table.name())
-                        + " does not come from the claim: " + reason + ".",
+                        + " does not come from the claim: " + reason.text() + ".",
                 Advice.of("Bind the claim's token")
                         .append(
                                 origin instanceof SqlOrigin.Code
@@ -210,7 +207,7 @@ public final class Messages {
                                                 .append(EPOCH_PARAMETER)
                                                 .append(")")
                                         : Advice.of(""))
-                        .append(withPredicate(": ", table, wording)));
+                        .append(withPredicate(": ", table, wording)).keyed("bind and compare")).keyed(kind, reason.key());
     }
 
     public static Diagnostic boundToOther(String kind, TableName table, String value, Wording wording) {
@@ -220,26 +217,26 @@ public final class Messages {
                     Rule.EpochNotFromClaim,
                     "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is " + value
                             + ", which MyBatis does not bind.",
-                    "Write it as #{" + value.substring(1) + "}, or in iBATIS as #" + value.substring(1) + "#.");
+                    Advice.of("Write it as #{" + value.substring(1) + "}, or in iBATIS as #" + value.substring(1) + "#.").keyed("respell", value)).keyed("bound", kind, value);
         }
         return Diagnostic.of(
                 Rule.EpochNotFromClaim,
                 "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is bound to " + value
                         + ", which is not the claim's token.",
-                Advice.of("Bind the claim's token: ").append(EPOCH_PARAMETER).append("."));
+                Advice.of("Bind the claim's token: ").append(EPOCH_PARAMETER).append(".").keyed("bind")).keyed("bound", kind, value);
     }
 
-    public static Diagnostic notAdvanced(String kind, FencedTable table, String reason, Wording wording) {
+    public static Diagnostic notAdvanced(String kind, FencedTable table, Reason reason, Wording wording) {
         return Diagnostic.of(
                 Rule.EpochNotAdvanced,
                 "This " + kind + preposition(kind) + wording.table(table.name()) + " does not store the claim's epoch: "
-                        + reason + ".",
+                        + reason.text() + ".",
                 kind.equals("UPDATE")
                         ? Advice.of("Add to its SET list: " + wording.column(table.epochColumn()) + " = ")
-                                .appendEpoch()
+                                .appendEpoch().keyed("store")
                         : Advice.of("Add " + wording.column(table.epochColumn()) + " to its columns and ")
                                 .appendEpoch()
-                                .append(" to its values"));
+                                .append(" to its values").keyed("insert")).keyed(kind, reason.key());
     }
 
     public static Diagnostic truncateCascade(TableName truncated, FencedTable table, Wording wording) {
@@ -250,7 +247,7 @@ public final class Messages {
         return Diagnostic.of(
                 Rule.IndirectWrite,
                 "TRUNCATE " + truncated + " CASCADE also empties " + table.name() + " without a fence.",
-                advice.withFullStop(true));
+                advice.withFullStop(true)).keyed("cascade", truncated);
     }
 
     /** Returns the advice for a write in a script or migration, whose caller has no claim. */

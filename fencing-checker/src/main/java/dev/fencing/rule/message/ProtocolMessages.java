@@ -25,7 +25,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                             + " that was cancelled since.",
                     Advice.of("Repeat the test of " + wording.column(table.statusColumn())
                             + " by which the job was selected in the claim's condition."),
-                    fault);
+                    fault).keyed("seen epoch");
         }
         boolean revives = move.role() == Move.Role.CLAIM || move.role() == Move.Role.OTHER;
         return withOrder(
@@ -41,7 +41,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                         + (wording.mappedTable().isPresent()
                                 ? ". Use the entity's alias, and the constant if the status is an enum."
                                 : "")),
-                fault);
+                fault).keyed("require", condition);
     }
 
     /** Reports a change without the epoch, after {@code step} has stored a status that is held but not declared so. */
@@ -52,7 +52,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                         + wording.column(table.epochColumn()) + ", although a worker still holds a job that is "
                         + step.status() + ", as "
                         + fileName(protocols.statementOf(step).path()) + " shows.",
-                "Add " + step.status() + " to the claimed statuses, and compare the claim's epoch here.");
+                "Add " + step.status() + " to the claimed statuses, and compare the claim's epoch here.").keyed("still held", step.status(), fileName(protocols.statementOf(step).path()));
     }
 
     /** Reports a move that excludes the status of {@code storing} in another letter case. */
@@ -62,7 +62,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                 "This statement still finds a job of " + wording.table(table.name()) + " that is " + storing.status()
                         + ", because it excludes that status in another letter case.",
                 Advice.of("Spell it " + storing.status() + ", as it is stored."),
-                new Protocol.Fault(List.of(Optional.of(storing), Optional.of(move)), List.of(storing)));
+                new Protocol.Fault(List.of(Optional.of(storing), Optional.of(move)), List.of(storing))).keyed("misspelt", storing.status());
     }
 
     /** Adds the order in which a holder does not notice that its claim has ended. */
@@ -80,7 +80,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                 alone.message() + " The worker still finds the job in " + fileName(last.path())
                         + (last.line() == 0 ? "" : ":" + last.line()) + ".",
                 follows ? alone.advice().as(FixKind.MEND_WORKER) : alone.advice(),
-                fault);
+                fault).keyed(alone.key());
     }
 
     /** Explains why a statement cannot rely on the conditions of the holder's statements. */
@@ -88,7 +88,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
         return Diagnostic.of(
                 alone.rule(),
                 alone.message() + " The holder may have a statement in " + fileName(path) + " that was not read.",
-                alone.advice().as(FixKind.MEND_OTHERS));
+                alone.advice().as(FixKind.MEND_OTHERS)).keyed(alone.key(), "unread", fileName(path));
     }
 
     /** Leaves a statement to the plugin, because javac does not see the worker. */
@@ -97,23 +97,26 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                 Rule.UnverifiableSql,
                 "This write ends a claim in " + wording.table(table.name())
                         + " only if each statement of the holder notices it. Those are not in this compilation, so the build plugin decides.",
-                alone.advice().as(FixKind.RUN_PLUGIN));
+                alone.advice().as(FixKind.RUN_PLUGIN)).keyed("out of view");
     }
 
     private Diagnostic withOrder(Rule rule, String problem, Advice advice, Protocol.Fault fault) {
         List<Interleaving.Step> steps = new ArrayList<>();
+List<String> keys = new ArrayList<>();
         Move leasing = fault.order().get(0).orElseThrow();
         for (Optional<Move> move : fault.order()) {
             leasing = move.filter(Move::renews).orElse(leasing);
             // An expiry is shown at the statement that has set the lease.
             Protocols.Statement at = protocols.statementOf(move.orElse(leasing));
-            String what = steps.isEmpty() && leasing.role() == Move.Role.CLAIM
+            boolean isFirstClaim = steps.isEmpty() && leasing.role() == Move.Role.CLAIM;
+keys.add(VariantKey.of(move.map(ProtocolMessages::keyOf), at.line() == 0 ? "" : fileName(at.path()), at.line()));
+String what = isFirstClaim
                     ? "worker A claims the job"
                     : move.map(ProtocolMessages::describe).orElse("the lease expires");
             steps.add(new Interleaving.Step(what, at.path(), at.line()));
         }
 
-        return Diagnostic.of(rule, problem, advice)
+        return Diagnostic.of(rule, problem, advice).keyed(keys)
                 .shownBy(new Interleaving(
                         steps,
                         fault.partners().stream()
@@ -122,7 +125,20 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                                 .toList()));
     }
 
-    private static String describe(Move move) {
+    private static String keyOf(Move move) {
+return switch (move.role()) {
+case CLAIM, CHECK -> move.role().name();
+case HOLDER, UNFENCED -> VariantKey.of(Move.Role.HOLDER, keyOfChange(move));
+case OTHER, OVERRULE, PURGE -> VariantKey.of(Move.Role.OTHER, keyOfChange(move));
+};
+}
+
+private static String keyOfChange(Move move) {
+if (move.deletes()) { return "delete"; } else if (!move.status().isEmpty()) { return VariantKey.of("status", move.status()); }
+return move.endsClaim() ? "end" : VariantKey.of("update", move.renews());
+}
+
+private static String describe(Move move) {
         return switch (move.role()) {
             case CLAIM -> "worker B claims it";
             case CHECK -> "A passes its claim check";

@@ -1,5 +1,6 @@
 package dev.fencing.rule.result;
 
+import java.util.Optional;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
@@ -101,21 +102,22 @@ public final class ResultMerger {
      * has it: for example, an allowance is unused only if no variant uses it.
      */
     private static CheckResult union(List<CheckResult> results, List<Rule> rules) {
-        Map<Object, Finding> distinct = new LinkedHashMap<>();
+        Map<Group, Finding> distinct = new LinkedHashMap<>();
         results.forEach(result ->
-                result.findings().forEach(each -> distinct.merge(groupOf(each), each, Finding::alsoCovering)));
+                result.findings().forEach(each -> distinct.merge(Group.of(each), each, Finding::alsoCovering)));
         List<Finding> findings = distinct.values().stream()
                 .filter(each -> !rules.contains(each.rule()) || isInAll(each, results))
                 .toList();
         return new CheckResult(findings, all(results).sites());
     }
 
-    /** Stored fingerprints depend on which variants are merged first, and variants with different orders never were. */
-    private static Object groupOf(Finding finding) {
-        return List.of(finding, finding.order().map(Interleaving::describe));
-    }
+    /** Stored fingerprints depend on which variants are merged first, so no text has a part in that. */
+private record Group(Rule rule, String path, int start, int end, Optional<String> table, String variantKey) {
 
-    private static boolean isInAll(Finding finding, List<CheckResult> results) {
+static Group of(Finding finding) { return new Group(finding.rule(), finding.path(), finding.start(), finding.end(), finding.table(), finding.variantKey()); }
+}
+
+private static boolean isInAll(Finding finding, List<CheckResult> results) {
         return results.stream()
                 .allMatch(result -> result.findings().stream()
                         .anyMatch(each -> each.rule() == finding.rule() && each.start() == finding.start()));

@@ -1,5 +1,6 @@
 package dev.fencing.proof.fence;
 
+import dev.fencing.proof.Reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.proof.EpochUse;
@@ -129,7 +130,7 @@ class FenceProofTest {
         assertThat(ProofFixture.SEQUENCED.verdict("UPDATE inventory SET writer_epoch = :epoch"
                         + " WHERE (writer_epoch, writer_seq) < (:epoch, :step)"))
                 .isEqualTo(new Verdict.NotAdvanced(
-                        "it does not store the writer_seq that it compares", uses(ProofFixture.SEQUENCED, "COMPARED")));
+                        Reason.Kind.SEQUENCE_NOT_STORED.saying("it does not store the writer_seq that it compares"), uses(ProofFixture.SEQUENCED, "COMPARED")));
     }
 
     @ParameterizedTest
