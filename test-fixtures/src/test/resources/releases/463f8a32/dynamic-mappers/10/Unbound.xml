@@ -1,0 +1,3 @@
+<mapper namespace="shop.Unbound">
+
+</mapper>
