@@ -92,6 +92,7 @@
                         <configuration>
                             <projectsDirectory>../samples</projectsDirectory>
                             <pomIncludes>
+                                <pomInclude>main-path/pom.xml</pomInclude>
                                 <pomInclude>spring-jpa-service/pom.xml</pomInclude>
                             </pomIncludes>
                             <cloneProjectsTo>${project.build.directory}/spring-sample</cloneProjectsTo>

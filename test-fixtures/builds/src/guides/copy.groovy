@@ -31,9 +31,6 @@ def setUp = hasOwnClaims
 if (basedir.name == 'takeover-test') {
     setUp += blocks('takeover-test', '# ', 'xml')
 }
-if (Runtime.version().feature() < 21) {
-    setUp = setUp.collect { it.replaceFirst(/<version>.*<!-- On JDK 17, use (\S+)\. -->/, '<version>$1</version>') }
-}
 assert setUp.every { it.startsWith('<dependency>') || it.startsWith('<plugin>') }
 def pom = new File(basedir, 'pom.xml')
 pom.text = pom.text
@@ -49,10 +46,11 @@ writeJava('main', '@org.springframework.boot.autoconfigure.SpringBootApplication
 if (basedir.name == 'getting-started') {
     // This page gives its own imports.
     imports.clear()
-    (1..3).each { write("src/main/resources/db/migration/V${it}__step.sql", blocks('getting-started', "${it + 1}. ", 'sql').join()) }
+    (1..2).each { write("src/main/resources/db/migration/V${it}__step.sql", blocks('getting-started', "${it + 1}. ", 'sql').join()) }
     def mended = blocks('getting-started', '3. ', 'java').join()
     blocks('getting-started', '2. ', 'java').each { writeJava('main', it.replaceFirst(/(?s)@Modifying.*;/, mended)) }
     blocks('getting-started', '4. ', 'java').each { writeJava('main', it) }
+    write('src/main/resources/application.properties', blocks('getting-started', '4. ', 'properties').join())
     def phase = (new File(docs, 'getting-started.md').getText('UTF-8') =~ /`(<phase>.*?)`/)[0][1]
     pom.text = pom.text.replace('<goals>', phase + '<goals>')
 } else if (basedir.name == 'takeover-test') {

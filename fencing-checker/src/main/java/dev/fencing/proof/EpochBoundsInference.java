@@ -36,8 +36,9 @@ public final class EpochBoundsInference {
 
     /** Returns what is known about the epoch of a row that satisfies every part of a write's condition. */
     public EpochBounds where(Condition condition) {
-        EpochBounds facts =
-                condition.parts().isEmpty() ? EpochBounds.nothing(Reason.Kind.NO_CONDITION.saying("it has no condition")) : EpochBounds.nothing();
+        EpochBounds facts = condition.parts().isEmpty()
+                ? EpochBounds.nothing(Reason.Kind.NO_CONDITION.saying("it has no condition"))
+                : EpochBounds.nothing();
         for (Tokens part : condition.parts()) {
             facts = facts.and(where(part));
         }
@@ -146,7 +147,8 @@ public final class EpochBoundsInference {
         EpochBounds facts = each.stream().reduce(EpochBounds::or).orElse(EpochBounds.nothing());
         boolean lost = facts.anyValue().isEmpty() && !facts.isNull();
         return lost && each.stream().anyMatch(part -> part.anyValue().isPresent())
-                ? facts.because(Reason.Kind.BRANCH_NOT_COMPARED.saying("one branch of an OR does not compare the epoch"))
+                ? facts.because(
+                        Reason.Kind.BRANCH_NOT_COMPARED.saying("one branch of an OR does not compare the epoch"))
                 : facts;
     }
 
@@ -175,7 +177,8 @@ public final class EpochBoundsInference {
         }
         boolean foreign = scope.isForeignEpoch(left.term()) || scope.isForeignEpoch(right.term());
         return foreign
-                ? EpochBounds.nothing(Reason.Kind.OTHER_ROW_COMPARED.saying("its condition compares the " + scope.epochInMessages() + " of a different row"))
+                ? EpochBounds.nothing(Reason.Kind.OTHER_ROW_COMPARED.saying(
+                        "its condition compares the " + scope.epochInMessages() + " of a different row"))
                 : EpochBounds.nothing();
     }
 
@@ -193,8 +196,11 @@ public final class EpochBoundsInference {
             case LESS -> facts.and(bound(Strength.OLDER, other));
             case LESS_OR_EQUAL -> facts.and(bound(Strength.AT_MOST, other));
             case EQUAL -> facts.and(bound(Strength.AT_MOST, other)).and(equal(facts, other));
-            case GREATER, GREATER_OR_EQUAL -> facts.because(Reason.Kind.MATCHES_NEWER.saying("its condition matches rows with a newer epoch"));
-            case DIFFERENT -> facts.because(Reason.Kind.NOT_EQUAL.saying("a not-equal comparison also matches rows with a newer epoch"));
+            case GREATER, GREATER_OR_EQUAL ->
+                facts.because(Reason.Kind.MATCHES_NEWER.saying("its condition matches rows with a newer epoch"));
+            case DIFFERENT ->
+                facts.because(
+                        Reason.Kind.NOT_EQUAL.saying("a not-equal comparison also matches rows with a newer epoch"));
         };
     }
 
@@ -283,7 +289,8 @@ public final class EpochBoundsInference {
 
     private EpochBounds opaque(BooleanExpression.Opaque opaque) {
         if (opaque.why().isPresent()) {
-            return EpochBounds.nothing(Reason.Kind.UNPARSED_CONDITION.saying(opaque.why().get(), opaque.why().get()));
+            return EpochBounds.nothing(Reason.Kind.UNPARSED_CONDITION.saying(
+                    opaque.why().get(), opaque.why().get()));
         }
         if (!mentions(opaque.tokens())) {
             return EpochBounds.nothing();
@@ -292,7 +299,8 @@ public final class EpochBoundsInference {
         return EpochBounds.nothing(
                 query
                         ? Reason.Kind.COMPARED_IN_SUBQUERY.saying(scope.epochInMessages()
-                                + " is compared in a subquery, which does not constrain the written row"): Reason.Kind.UNKNOWN_EXPRESSION.saying(scope.epochInMessages()
+                                + " is compared in a subquery, which does not constrain the written row")
+                        : Reason.Kind.UNKNOWN_EXPRESSION.saying(scope.epochInMessages()
                                 + " is used in an expression that is not a recognised epoch predicate"));
     }
 

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * @param order the order of statements that shows it, for internal use; {@link #equals} ignores it
  * @param related another place that its message names, for internal use; {@link #equals} ignores it
  * @param causality how it follows from other findings, for internal use; {@link #equals} ignores it
- * @param variantKey equal for the variants of a dynamic statement that have the same fault, for internal use; {@link #equals} ignores it
+ * @param variantKey equal for the variants of a dynamic statement that have the same fault, for internal use;
+ *     {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -46,14 +47,50 @@ public record Finding(
         Optional<CodeSummary> code,
         Optional<Interleaving> order,
         Optional<Interleaving.Step> related,
-        Causality causality, String variantKey) {
+        Causality causality,
+        String variantKey) {
 
-public Finding { edits = List.copyOf(edits); }
+    public Finding {
+        edits = List.copyOf(edits);
+    }
 
-/** Creates a finding that is the same for all variants of its statement. */
-public Finding(Rule rule, String path, int start, int end, Optional<String> table, String message, Optional<String> remedy, List<Edit> edits, Optional<StatementDigest> statement, Optional<CallPaths> paths, Optional<Indirection> indirection, FixKind fixKind, Optional<CodeSummary> code, Optional<Interleaving> order, Optional<Interleaving.Step> related, Causality causality) {
-this(rule, path, start, end, table, message, remedy, edits, statement, paths, indirection, fixKind, code, order, related, causality, "");
-}
+    /** Creates a finding that is the same for all variants of its statement. */
+    public Finding(
+            Rule rule,
+            String path,
+            int start,
+            int end,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            List<Edit> edits,
+            Optional<StatementDigest> statement,
+            Optional<CallPaths> paths,
+            Optional<Indirection> indirection,
+            FixKind fixKind,
+            Optional<CodeSummary> code,
+            Optional<Interleaving> order,
+            Optional<Interleaving.Step> related,
+            Causality causality) {
+        this(
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message,
+                remedy,
+                edits,
+                statement,
+                paths,
+                indirection,
+                fixKind,
+                code,
+                order,
+                related,
+                causality,
+                "");
+    }
 
     /** Creates a finding that follows from no other. */
     public Finding(
@@ -324,9 +361,11 @@ this(rule, path, start, end, table, message, remedy, edits, statement, paths, in
     }
 
     /** Returns a copy for the variants with this key. For internal use. */
-public Finding ofVariants(String key) { return with(copy -> copy.variantKey = key); }
+    public Finding ofVariants(String key) {
+        return with(copy -> copy.variantKey = key);
+    }
 
-/** Returns a copy with a summary of its code. For internal use. */
+    /** Returns a copy with a summary of its code. For internal use. */
     public Finding in(CodeSummary summary) {
         return with(copy -> copy.code = Optional.of(summary));
     }
@@ -396,7 +435,8 @@ public Finding ofVariants(String key) { return with(copy -> copy.variantKey = ke
                 copy.code,
                 copy.order,
                 copy.related,
-                copy.causality, copy.variantKey);
+                copy.causality,
+                copy.variantKey);
     }
 
     /** A mutable copy, so that each method names only the components that it changes. */
@@ -416,6 +456,6 @@ public Finding ofVariants(String key) { return with(copy -> copy.variantKey = ke
         private Optional<Interleaving> order = Finding.this.order;
         private Optional<Interleaving.Step> related = Finding.this.related;
         private Causality causality = Finding.this.causality;
-private String variantKey = Finding.this.variantKey;
+        private String variantKey = Finding.this.variantKey;
     }
 }

@@ -42,7 +42,9 @@ public enum FixKind {
     /** It must depend on the result of its claim check. */
     OBEY_CHECK,
     /** The worker must leave its job after a rejected write. */
-    STOP_JOB;
+    STOP_JOB,
+    /** The job has no claim, or none that is marked, so no assumption can stand for its epoch. */
+    GET_CLAIM;
 
     /** Whether other code has to change. */
     public boolean isElsewhere() {

@@ -46,7 +46,8 @@ public enum Rule {
     EpochCounterReset(Severity.WARNING, "The shared counter that epochs come from is restarted, set back or dropped"),
     IncomparableEpochs(Severity.WARNING, "A table is written with epochs of different counters"),
     RevivedJob(Severity.WARNING, "An expired lease makes a finished job run again"),
-    RepeatedKey(Severity.WARNING, "Two jobs of a claim table can have the same key");
+    RepeatedKey(Severity.WARNING, "Two jobs of a claim table can have the same key"),
+    IneffectiveDeclaration(Severity.WARNING, "An annotation does not protect the table that its code uses");
 
     /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

@@ -7,6 +7,7 @@ import dev.fencing.rule.Rule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,10 +28,11 @@ final class UncertainTablesTest {
             @Entity @FencedTable("purses")             | purses                 | 1      | none
             @Entity @FencedTable("old_wallet")         | wallet old_wallet      | 0      | none
             @Entity @FencedTable("wallet_entry")       | wallet wallet_entry    | 0      | none
-            @Entity @FencedTable("purses")             | none                   | 0      | Cannot tell whether the rows of Wallet are in purses,
+            @Entity @FencedTable("purses")             | none                   | 0      | Wallet maps the table wallet, but declares purses,
+            @Entity @FencedTable("wallets")            | wallet                 | 0      | Wallet maps the table wallet, but declares wallets,
             @Entity @Table(name = "wallet") @FencedTable("old_wallet") | none     | 0 | Cannot tell whether the rows of Wallet are in old_wallet,
             @Entity @Table(name = "wallet") @FencedTable("t_wallet")   | t_wallet | 1 | none
-            @Entity @FencedTable("a") @FencedTable("b")| a b                    | 0      | Cannot tell whether the rows of Wallet are in a or b,
+            @Entity @FencedTable("a") @FencedTable("b")| a b                    | 0      | Wallet maps the table wallet, but declares a and b,
             @Entity @FencedTable                       | none                   | 1      | none
             @Entity @FencedTable                       | other                  | 1      | none
             @Entity @FencedTable                       | t_wallet               | 1      | No scanned file mentions the declared table wallet
@@ -60,7 +62,10 @@ final class UncertainTablesTest {
         assertThat(report.findings())
                 .filteredOn(each -> each.finding().rule() == Rule.UnfencedWrite)
                 .hasSize(errors);
-        assertThat(report.coverage().notes().stream().limit(1))
+        Stream<String> findings = report.findings().stream()
+                .filter(each -> each.rule() == Rule.IneffectiveDeclaration)
+                .map(each -> each.finding().message());
+        assertThat(Stream.concat(findings, report.coverage().notes().stream()).limit(1))
                 .hasSize(warning == null ? 0 : 1)
                 .allMatch(note -> note.startsWith(warning));
     }

@@ -6,10 +6,13 @@ import dev.fencing.code.checks.claims.LockedQueryCheck;
 import dev.fencing.code.checks.claims.RepeatedKeyCheck;
 import dev.fencing.code.checks.claims.RowStatementCheck;
 import dev.fencing.code.checks.entities.ChangeCheck;
+import dev.fencing.code.checks.entities.LostEditCheck;
 import dev.fencing.code.checks.entities.OrmWrites;
+import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.EvaluatedMember;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.resolve.Member;
@@ -84,6 +87,10 @@ public final class FileChecker {
         // The rules may have used up the budget of further members.
         List<MethodState> bodies = bodiesWithinBudget(evaluated);
         checkWholeFile(context, bodies);
+        MethodWrites writes =
+                new MethodWrites(new DeclaredSql(program.module(), program.mapperSql()), program.summaries());
+        new DeclarationCheck(program.module(), program.declarations(), writes).check(file, bodies, findings);
+        new LostEditCheck(program.orm(), writes, findings).check(file, bodies);
         checkClaimTables(file, bodies, sql, findings);
         evaluated.forEach(new BudgetCheck(program.demand(), findings)::check);
         Diagnostics.record(() -> evaluated.stream()

@@ -3,15 +3,18 @@ package dev.fencing.code.counters;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the shared counters that Java sources name. This type is internal. */
@@ -57,6 +60,17 @@ public final class SharedCounters {
                             table.table(), counter, (one, other) -> one.equals(other) ? one : CounterSettings.UNKNOWN));
         }
         return counters;
+    }
+
+    /** Whether the sources build a job table for the runtime, and always with a shared counter. */
+    public static boolean isUsedFor(TableName table, ProgramIndex module) {
+        List<CounterSettings.Chain> chains =
+                CounterSettings.of(CallGraph.of(module)).jobTables();
+        Predicate<CounterSettings.Chain> isOwn = chain -> table.matches(Names.table(chain.table()));
+        return chains.stream().anyMatch(isOwn)
+                && chains.stream()
+                        .filter(isOwn.or(chain -> chain.table().equals(CounterSettings.UNKNOWN)))
+                        .allMatch(chain -> chain.counter().isPresent());
     }
 
     private static Stream<String> passedToRuntime(ProgramIndex module) {

@@ -9,9 +9,12 @@ import dev.fencing.code.models.mapping.PrimaryNames;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.table.TableName;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,26 +46,56 @@ public final class MappedTables {
                 .flatMap(entity -> EntityTables.of(module).likely(entity.tables()));
     }
 
-    /** Returns a warning for each class whose declarations may not protect its rows. */
+    /** A declaration that protects nothing. */
+    public record Mistake(Span at, String message, String fix) {}
+
+    /** Judges the declarations on a class. This needs a view of the whole build. */
+    public static Optional<Mistake> mistakeOf(ProgramIndex module, Known type) {
+        ClassMappings mappings = new ClassMappings(module);
+        Optional<Span> at = mappings.declarations(type.type().annotations(), type)
+                .map(Annotation::span)
+                .findFirst();
+        if (at.isEmpty()) {
+            return Optional.empty();
+        }
+        String name = type.type().name();
+        if (mappings.declaresForEntities(type).findAny().isPresent()
+                && Entities.of(module).below(type.type().qualifiedName()).stream()
+                        .allMatch(each -> each.in().isSame(type))) {
+            return Optional.of(new Mistake(
+                    at.get(),
+                    "No entity extends " + name
+                            + ", which has no table of its own, so its declaration protects nothing.",
+                    "Name the table in the annotation, or remove it."));
+        }
+        List<TableName> others = EntityTables.of(module).misnamed(type);
+        if (others.isEmpty() || !isStored(module, type)) {
+            return Optional.empty();
+        }
+        String own = new PrimaryNames(mappings).provisional(type);
+        return Optional.of(
+                new Mistake(
+                        at.get(),
+                        name + " maps the table " + own + ", but declares "
+                                + others.stream().map(TableName::toString).collect(Collectors.joining(" and "))
+                                + ", so this does not protect its rows.",
+                        "Use the table's real name in both the mapping and the declaration. If you mean another table, declare it on a class that is not an entity."));
+    }
+
+    /** Returns a note for each class whose declarations may not protect its rows, unless it gets a finding. */
     public static List<String> doubts(ProgramIndex module, boolean seesBuild) {
         ClassMappings mappings = new ClassMappings(module);
         EntityTables tables = EntityTables.of(module);
-        Stream<String> ofEntities = module.allTypes()
+        return module.allTypes()
                 .filter(in -> !tables.doubtful(in).isEmpty() && isStored(module, in))
+                .filter(in -> !seesBuild || mistakeOf(module, in).isEmpty())
                 .map(in -> "Cannot tell whether the rows of " + in.type().qualifiedName() + " are in "
                         + tables.doubtful(in).stream().map(TableName::toString).collect(Collectors.joining(" or "))
                         + ", so writes of that entity are checked only as writes of "
                         + new PrimaryNames(mappings).provisional(in)
                         + ": give its real table name in its mapping, or move the declarations of other tables to a"
-                        + " class that is not an entity.");
-        Stream<String> ofSuperclasses = module.allTypes()
-                .filter(in -> seesBuild
-                        && mappings.declaresForEntities(in).findAny().isPresent()
-                        && Entities.of(module).below(in.type().qualifiedName()).stream()
-                                .allMatch(each -> each.in().isSame(in)))
-                .map(in -> "No entity extends " + in.type().qualifiedName() + ", which has no table of its own, so its"
-                        + " declaration protects nothing: name the table in the annotation, or remove it.");
-        return Stream.concat(ofEntities, ofSuperclasses).toList();
+                        + " class that is not an entity.")
+                .toList();
     }
 
     private static boolean isStored(ProgramIndex module, Known type) {

@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation.Fences;
 import dev.fencing.code.library.Operation.Passes;
 import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.ReturnsOutcome;
+import java.util.List;
 import java.util.Set;
 
 /** {@code fencing-runtime-core}, whose outcomes must be tested. */
@@ -78,6 +79,8 @@ public final class FencingRuntime {
             .method(new Returns("java.sql.Connection"), "connection")
             .types(CLAIM, EXECUTION, TRANSACTION)
             .method(new Returns(TOKEN), "token")
+            .types("dev.fencing.runtime.CurrentJob")
+            .method(new Returns("java.util.Optional", List.of(EXECUTION)), "execution")
             .types("dev.fencing.runtime.MessageClaim.Claimed")
             .method(new Returns(CLAIM), "claim")
             .types("dev.fencing.runtime.NamedLeases")

@@ -87,6 +87,12 @@ public final class LibraryTypes {
 
     private LibraryTypes() {}
 
+    /** Whether a class with this supertype is a migration of Flyway or Liquibase. */
+    public static boolean isMigration(String type) {
+        return Set.of("JavaMigration", "BaseJavaMigration", "CustomTaskChange", "CustomSqlChange")
+                .contains(simple(type));
+    }
+
     /**
      * Whether a name is that of a type which these lists describe, so that an import on demand resolves to it without a
      * class path.

@@ -1,5 +1,6 @@
 package dev.fencing.code.library;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -232,7 +233,12 @@ public sealed interface Operation {
     record Same() implements Operation {}
 
     /** Returns this type, which matters when the library is not on the class path. */
-    record Returns(String type) implements Operation {}
+    record Returns(String type, List<String> arguments) implements Operation {
+
+        public Returns(String type) {
+            this(type, List.of());
+        }
+    }
 
     /** Returns a record of the table that is its argument or that its receiver queries. */
     record ReturnsRecord() implements Operation {}

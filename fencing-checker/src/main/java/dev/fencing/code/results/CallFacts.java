@@ -14,6 +14,9 @@ public interface CallFacts {
     /** Whether the call writes a fenced table or has an effect outside the database. */
     boolean hasEffect(Expression call);
 
+    /** Whether the call is one of the runtime that runs a callback in a fenced transaction. */
+    boolean opensTransaction(Expression call);
+
     /** Whether a method of the application that the call reaches sends a request. */
     boolean sendsRequest(Expression call);
 

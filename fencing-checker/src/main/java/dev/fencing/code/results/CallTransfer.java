@@ -69,7 +69,7 @@ final class CallTransfer {
             path.set(RejectionFlow.EFFECT, Fact.UNRELATED);
             path.advance(call.span().equals(rejection.origin) ? Phase.REPEATED : Phase.UNTESTED);
         }
-        if (path.phase != Phase.NOTICED || path.ended || calls.logs(call)) {
+        if (path.phase != Phase.NOTICED || path.ended || calls.logs(call) || surroundsWrite(call)) {
             return result;
         }
         if (call.span().equals(rejection.origin) || (path.reacting && calls.retries(call, rejection.write()))) {
@@ -93,6 +93,18 @@ final class CallTransfer {
             rejection.following.add(call);
         }
         return result;
+    }
+
+    /**
+     * In {@code runInTransaction(execution, this::store)}, the transaction began before the write, and is no further
+     * work.
+     */
+    private boolean surroundsWrite(Expression call) {
+        return call instanceof Expression.Call outer
+                && outer.arguments().stream()
+                        .anyMatch(each -> each instanceof Expression.Reference
+                                && each.span().equals(rejection.origin))
+                && calls.opensTransaction(call);
     }
 
     private Fact call(Expression.Call call, Fact receiver) {

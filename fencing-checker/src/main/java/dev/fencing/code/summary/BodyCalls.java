@@ -140,6 +140,11 @@ public final class BodyCalls implements CallFacts {
                         && site.callee().filter(summaries::hasEffect).isPresent());
     }
 
+    @Override
+    public boolean opensTransaction(Expression call) {
+        return opensTransaction(site(call));
+    }
+
     static boolean opensTransaction(CallSite site) {
         return site.is(Operation.ChecksClaim.class) && site.is(Operation.Passes.class);
     }

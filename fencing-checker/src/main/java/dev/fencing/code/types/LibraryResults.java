@@ -37,7 +37,9 @@ record LibraryResults(BodyTypes types) {
         }
         return types.callees().lookUp(types.syntax().asCall(access)).stream()
                 .flatMap(each -> each instanceof Operation.Returns result
-                        ? Stream.of(StaticType.of(result.type()))
+                        ? Stream.of(StaticType.of(
+                                result.type(),
+                                result.arguments().stream().map(StaticType::of).toArray(StaticType[]::new)))
                         : Stream.empty())
                 .map(type ->
                         type.isContainer() && !receiver.arguments().isEmpty() ? type.with(receiver.arguments()) : type)

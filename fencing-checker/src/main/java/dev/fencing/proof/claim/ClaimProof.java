@@ -1,9 +1,9 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochNames;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.proof.fence.InsertProof;
@@ -149,8 +149,8 @@ public final class ClaimProof {
         if (write instanceof Write.NeverFenced never && addsRowsWithoutEpoch(never)) {
             return ClaimVerdict.Sound.UNCLAIMED;
         }
-        return new ClaimVerdict.UnfencedAcknowledgement(
-                Reason.Kind.CONDITION_IMPOSSIBLE.saying("it cannot have a condition on " + rules.wording().column(table.epochColumn())));
+        return new ClaimVerdict.UnfencedAcknowledgement(Reason.Kind.CONDITION_IMPOSSIBLE.saying(
+                "it cannot have a condition on " + rules.wording().column(table.epochColumn())));
     }
 
     private Scope scope(List<TableReference> others) {
@@ -239,8 +239,8 @@ public final class ClaimProof {
         if (rows.isEmpty() || rows.stream().anyMatch(row -> row.values().size() != columns.size())) {
             addsOnlyFreeRows &= !columns.contains(table.epochColumn());
             return columns.contains(table.epochColumn())
-                    ? new ClaimVerdict.UnfencedClaim(
-                            Reason.Kind.STORES_UNKNOWN.saying("the " + rules.wording().column(table.epochColumn()) + " of its new rows is unknown"))
+                    ? new ClaimVerdict.UnfencedClaim(Reason.Kind.STORES_UNKNOWN.saying(
+                            "the " + rules.wording().column(table.epochColumn()) + " of its new rows is unknown"))
                     : existing;
         }
         boolean takesOver = existing instanceof ClaimVerdict.Sound sound && sound.claims();

@@ -84,8 +84,8 @@ record NewRow(
             return new ClaimVerdict.Sound(Optional.empty(), false, List.of(), claimed || onDemand);
         }
         if (EpochChange.isPositive(epoch) && takeoverUsesSequence()) {
-            return new ClaimVerdict.UnfencedClaim(
-                    Reason.Kind.STARTS_WITHIN_SEQUENCE.saying("it starts " + scope.epochInMessages() + " at a constant that its sequence may issue again"));
+            return new ClaimVerdict.UnfencedClaim(Reason.Kind.STARTS_WITHIN_SEQUENCE.saying(
+                    "it starts " + scope.epochInMessages() + " at a constant that its sequence may issue again"));
         }
         boolean mayClaim = claimed || leased || (status == StatusValue.UNKNOWN && change.setsLease());
         if (epoch instanceof Term.NextValue || (mayClaim && EpochChange.isPositive(epoch))) {
@@ -107,11 +107,14 @@ record NewRow(
                 && column.name().equals(table.epochColumn());
         return copied
                 ? ClaimVerdict.Sound.UNCLAIMED
-                : new ClaimVerdict.UnfencedClaim(Reason.Kind.WRONG_START.saying("it starts " + scope.epochInMessages() + " at "
-                        + scope.wording().quote(row.values().get(index))
-                        + (mayClaim
-                                ? ", which is neither a constant nor the next value of a sequence"
-                                : " instead of 0 for an unclaimed row"), scope.wording().quote(row.values().get(index)), String.valueOf(mayClaim)));
+                : new ClaimVerdict.UnfencedClaim(Reason.Kind.WRONG_START.saying(
+                        "it starts " + scope.epochInMessages() + " at "
+                                + scope.wording().quote(row.values().get(index))
+                                + (mayClaim
+                                        ? ", which is neither a constant nor the next value of a sequence"
+                                        : " instead of 0 for an unclaimed row"),
+                        scope.wording().quote(row.values().get(index)),
+                        String.valueOf(mayClaim)));
     }
 
     /** Returns the move of a row that is inserted as claimed. It finds no existing row. */

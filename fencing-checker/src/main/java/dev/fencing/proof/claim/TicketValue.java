@@ -41,7 +41,8 @@ enum TicketValue {
 
     /** Returns why a repeatable value is no ticket, worded to follow "because". */
     static Reason whyNot(String column, String value) {
-        return Reason.Kind.REPEATABLE_TICKET.saying("it sets the ticket " + column + " to " + value + ", which a later claim may store again", value);
+        return Reason.Kind.REPEATABLE_TICKET.saying(
+                "it sets the ticket " + column + " to " + value + ", which a later claim may store again", value);
     }
 
     private static TicketValue of(Term term) {

@@ -1,9 +1,9 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.OperandParser;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Scope;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
@@ -103,8 +103,10 @@ final class Transition {
                 return new ClaimVerdict.UnfencedClaim(
                         table.hasTicket()
                                 ? TicketValue.whyNot(column, value)
-                                : Reason.Kind.MAY_LOWER.saying("it sets " + column + " to " + value
-                                        + ", which may not be greater than the stored epoch", value));
+                                : Reason.Kind.MAY_LOWER.saying(
+                                        "it sets " + column + " to " + value
+                                                + ", which may not be greater than the stored epoch",
+                                        value));
             }
             if (effect == EpochChange.Effect.KEEPS) {
                 raises = false;
@@ -248,6 +250,9 @@ final class Transition {
         if (status != StatusValue.KEPT) {
             return status != StatusValue.FREE;
         }
+        if (raises && countsDelivery()) {
+            return true;
+        }
         if (raises && change.assignments().size() == 1 && always(row -> !row.isHeld(table))) {
             return true;
         }
@@ -258,6 +263,14 @@ final class Transition {
                 : setsLease || setsHolder;
     }
 
+    /**
+     * Whether this is a claim of a table without a status and a lease. A broker decides when such a job is free, so
+     * there is nothing to test. Raising the epoch still fences out the previous holder.
+     */
+    private boolean countsDelivery() {
+        return setting.inClaimMethod() && !table.hasStatus() && !table.hasLease() && !always(RowState::ownEpoch);
+    }
+
     /** Checks a write that raises the epoch and may assign the job to a worker or set its lease. */
     private ClaimVerdict claim() {
         if (always(RowState::ownEpoch) && !takesOver() && !setting.inClaimMethod()) {
@@ -265,11 +278,12 @@ final class Transition {
             // of optimistic locking.
             return accepted();
         }
-        if (!always(row -> row.ownEpoch() || row.isClaimable(table))) {
+        if (!countsDelivery() && !always(row -> row.ownEpoch() || row.isClaimable(table))) {
             Optional<Reason> flaw = flaw();
             return status == StatusValue.KEPT && !setsHolder && flaw.isEmpty()
                     ? notCompared()
-                    : new ClaimVerdict.UnfencedClaim(flaw.orElse(Reason.Kind.NOT_FREE.saying("its condition does not require the row to be free")));
+                    : new ClaimVerdict.UnfencedClaim(flaw.orElse(
+                            Reason.Kind.NOT_FREE.saying("its condition does not require the row to be free")));
         }
         boolean mayComplete = status != StatusValue.CLAIMED
                 && !setsHolder
@@ -312,14 +326,17 @@ final class Transition {
         if (table.hasHeartbeat()
                 && always(row -> row.ownEpoch() || !row.isHeld(table) || row.lease() == RowState.Lease.JUST_PASSED)
                 && !always(row -> row.ownEpoch() || !row.isHeld(table))) {
-            return Optional.of(Reason.Kind.HEARTBEAT_AS_EXPIRY.saying(change.scope().wording().column(table.leaseColumn())
-                    + " holds a heartbeat, which is in the past even while its holder is alive"));
+            return Optional.of(Reason.Kind.HEARTBEAT_AS_EXPIRY.saying(
+                    change.scope().wording().column(table.leaseColumn())
+                            + " holds a heartbeat, which is in the past even while its holder is alive"));
         }
         return Optional.of(locked.rejectedJoin())
                 .filter(columns -> !columns.isEmpty())
-                .map(columns -> Reason.Kind.JOINS_WITHOUT_KEY.saying("it joins its locking query on " + inMessages(columns) + " instead of the key ("
-                        + inMessages(table.declaredKey())
-                        + "), which also selects rows that the query did not test", inMessages(columns)));
+                .map(columns -> Reason.Kind.JOINS_WITHOUT_KEY.saying(
+                        "it joins its locking query on " + inMessages(columns) + " instead of the key ("
+                                + inMessages(table.declaredKey())
+                                + "), which also selects rows that the query did not test",
+                        inMessages(columns)));
     }
 
     private String inMessages(Collection<String> columns) {
@@ -342,9 +359,10 @@ final class Transition {
                 && !always(row -> row.ownEpoch() || !row.isHeld(table));
         return byHolder
                 ? notCompared()
-                : new ClaimVerdict.UnfencedClaim(Reason.Kind.NOT_RAISED.saying("it may give the row a new holder or lease without "
-                        + (table.hasTicket() ? "storing a new ticket in " : "raising ")
-                        + change.scope().epochInMessages()));
+                : new ClaimVerdict.UnfencedClaim(
+                        Reason.Kind.NOT_RAISED.saying("it may give the row a new holder or lease without "
+                                + (table.hasTicket() ? "storing a new ticket in " : "raising ")
+                                + change.scope().epochInMessages()));
     }
 
     /**
@@ -375,7 +393,10 @@ final class Transition {
         boolean byCaller = always(row -> row.isFree(table) || row.lease() == RowState.Lease.EXPIRED_FOR_CALLER);
         return new ClaimVerdict.UnfencedAcknowledgement(flaw().orElse(
                         byCaller
-                                ? Reason.Kind.CLOCK_OF_CALLER.saying("it tests expiry by the caller's clock, which may be ahead of the database's"): Reason.Kind.NOT_COMPARED.saying("it does not compare " + change.scope().epochInMessages() + " with the claim's "
-                                        + (table.hasTicket() ? "ticket" : "epoch"))));
+                                ? Reason.Kind.CLOCK_OF_CALLER.saying(
+                                        "it tests expiry by the caller's clock, which may be ahead of the database's")
+                                : Reason.Kind.NOT_COMPARED.saying(
+                                        "it does not compare " + change.scope().epochInMessages() + " with the claim's "
+                                                + (table.hasTicket() ? "ticket" : "epoch"))));
     }
 }

@@ -1,11 +1,11 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.EpochNames;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
@@ -72,7 +72,8 @@ public record ClaimCheck(Write.ToTable write, ProofRules rules, Declarations dec
     public static Result of(Tokens statement, Write.ToTable write, ProofRules rules, Declarations declarations) {
         Result result = of(write, rules, declarations);
         return result instanceof Checked && hidesClaimTable(TokenCursor.of(statement), declarations)
-                ? new Flawed(Reason.Kind.TABLE_SHADOWED.saying("may read a common table expression that has the claim table's name"))
+                ? new Flawed(Reason.Kind.TABLE_SHADOWED.saying(
+                        "may read a common table expression that has the claim table's name"))
                 : result;
     }
 
@@ -113,8 +114,8 @@ public record ClaimCheck(Write.ToTable write, ProofRules rules, Declarations dec
     private Result source(Select select) {
         Result result = any(Stream.of(condition(select.where()), lockedJob(select)));
         return result instanceof Checked && Aggregates.mayReturnRowWithoutInput(select)
-                ? new Flawed(
-                        Reason.Kind.AGGREGATES.saying("is in a query that may aggregate, and an aggregate returns a row even when the check fails"))
+                ? new Flawed(Reason.Kind.AGGREGATES.saying(
+                        "is in a query that may aggregate, and an aggregate returns a row even when the check fails"))
                 : result;
     }
 
@@ -156,23 +157,28 @@ public record ClaimCheck(Write.ToTable write, ProofRules rules, Declarations dec
         Optional<List<EpochUse>> uses = new EpochBoundsInference(scope)
                 .where(select.where()).equal().values().stream().findFirst();
         if (uses.isEmpty()) {
-            return new Flawed(
-                    Reason.Kind.NOT_COMPARED.saying("does not require " + rules.wording().column(table.epochColumn()) + " to equal the claim's epoch", table.epochColumn()));
+            return new Flawed(Reason.Kind.NOT_COMPARED.saying(
+                    "does not require " + rules.wording().column(table.epochColumn()) + " to equal the claim's epoch",
+                    table.epochColumn()));
         }
         BooleanExpression where = BooleanExpression.of(select.where(), rules.pipesMayBeOr());
         if (!table.keyColumns().stream()
                 .allMatch(column ->
                         requiresOneValue(where, scope, column) || equalsFixedColumn(select.where(), scope, column))) {
             String hint = table.declaredKey().isEmpty() ? "; the option claimTables can declare another" : "";
-            return new Flawed(Reason.Kind.NO_KEY.saying("does not select the job by its key (" + String.join(", ", table.keyColumns()) + hint
-                    + "), so another job with the same epoch passes it", table.declaredKey().toString()));
+            return new Flawed(Reason.Kind.NO_KEY.saying(
+                    "does not select the job by its key (" + String.join(", ", table.keyColumns()) + hint
+                            + "), so another job with the same epoch passes it",
+                    table.declaredKey().toString()));
         }
         if (hasRowLock(select) || from.get().hasHint(LOCK_HINTS) || rules.writesTakeTurns()) {
             return new Checked(uses.get());
         }
         return new Flawed(
                 select.locks().stream().anyMatch(lock -> lock.mode() == LockClause.Mode.KEY_SHARE)
-                        ? Reason.Kind.WEAK_LOCK.saying("uses FOR KEY SHARE, which does not block a takeover"): Reason.Kind.NO_LOCK.saying("does not lock the job's row, so the job can be taken over before the commit"));
+                        ? Reason.Kind.WEAK_LOCK.saying("uses FOR KEY SHARE, which does not block a takeover")
+                        : Reason.Kind.NO_LOCK.saying(
+                                "does not lock the job's row, so the job can be taken over before the commit"));
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBoundsInference;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
@@ -59,7 +59,9 @@ final class DuplicateKeyProof {
         List<Change> epoch = new ArrayList<>();
         for (Assignment assignment : assignments) {
             if (!scope.isTarget(assignment.qualifier().stream().toList())) {
-                return missing(Reason.Kind.COLUMN_OF_UNKNOWN_TABLE.saying("the table of the assigned column " + assignment.column() + " cannot be determined", assignment.column()));
+                return missing(Reason.Kind.COLUMN_OF_UNKNOWN_TABLE.saying(
+                        "the table of the assigned column " + assignment.column() + " cannot be determined",
+                        assignment.column()));
             }
             List<Change> own = changes(
                     assignment.value(),
@@ -67,8 +69,10 @@ final class DuplicateKeyProof {
                     new Path(EpochBounds.nothing(), AffectedRows.everywhere()),
                     0);
             if (!own.isEmpty() && !epoch.isEmpty()) {
-                return missing(Reason.Kind.ASSIGNED_AFTER_EPOCH.saying("it assigns " + assignment.column() + " after " + scope.epochInMessages()
-                        + ", and MySQL assigns from left to right: the comparison already sees the new epoch", assignment.column()));
+                return missing(Reason.Kind.ASSIGNED_AFTER_EPOCH.saying(
+                        "it assigns " + assignment.column() + " after " + scope.epochInMessages()
+                                + ", and MySQL assigns from left to right: the comparison already sees the new epoch",
+                        assignment.column()));
             }
             if (assignment.column().equals(table.epochColumn())) {
                 epoch.addAll(own);
@@ -100,11 +104,13 @@ final class DuplicateKeyProof {
         predicates.forEach(
                 predicate -> common.keySet().retainAll(predicate.proved().keySet()));
         if (common.isEmpty()) {
-            return missing(Reason.Kind.ASSIGNMENTS_DIFFER.saying("its assignments compare " + scope.epochInMessages() + " with different tokens"));
+            return missing(Reason.Kind.ASSIGNMENTS_DIFFER.saying(
+                    "its assignments compare " + scope.epochInMessages() + " with different tokens"));
         }
         if (!epoch.isEmpty() && !changes.stream().allMatch(change -> isCovered(change, epoch))) {
             return new Verdict.NotAdvanced(
-                    Reason.Kind.STORED_IN_SOME_ROWS.saying("it changes rows in which it does not store the new " + scope.epochInMessages()),
+                    Reason.Kind.STORED_IN_SOME_ROWS.saying(
+                            "it changes rows in which it does not store the new " + scope.epochInMessages()),
                     predicates.get(0).uses());
         }
         List<Verdict> stored = new ArrayList<>();

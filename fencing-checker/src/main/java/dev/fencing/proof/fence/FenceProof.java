@@ -1,9 +1,9 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Scope;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -39,8 +39,8 @@ public final class FenceProof {
         if (write instanceof Write.Merge merge) {
             return new MergeProof(merge, table, rules, declarations).verdict();
         }
-        return new Verdict.MissingPredicate(
-                Reason.Kind.CONDITION_IMPOSSIBLE.saying("it cannot have a condition on " + rules.wording().column(table.epochColumn())));
+        return new Verdict.MissingPredicate(Reason.Kind.CONDITION_IMPOSSIBLE.saying(
+                "it cannot have a condition on " + rules.wording().column(table.epochColumn())));
     }
 
     static Scope scope(Write.ToTable write, FencedTable table, ProofRules rules, List<TableReference> others) {

@@ -1,9 +1,9 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Scope;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
@@ -25,15 +25,15 @@ public record InsertProof(Write.Insert insert, FencedTable table, ProofRules rul
     Verdict verdict() {
         if (insert.columns().isEmpty() && !hasNoValues()) {
             return new Verdict.NotAdvanced(
-                    Reason.Kind.INSERT_WITHOUT_COLUMNS.saying("it has no column list, so the value of " + rules.wording().column(table.epochColumn())
-                            + " cannot be determined"),
+                    Reason.Kind.INSERT_WITHOUT_COLUMNS.saying("it has no column list, so the value of "
+                            + rules.wording().column(table.epochColumn()) + " cannot be determined"),
                     List.of());
         }
         Optional<List<Select>> rows = rows(insert.source());
         if (rows.isEmpty()) {
             return new Verdict.NotAdvanced(
-                    Reason.Kind.QUERY_STORES_UNKNOWN.saying("the value that its query stores in " + rules.wording().column(table.epochColumn())
-                            + " cannot be determined"),
+                    Reason.Kind.QUERY_STORES_UNKNOWN.saying("the value that its query stores in "
+                            + rules.wording().column(table.epochColumn()) + " cannot be determined"),
                     List.of());
         }
         Scope sourceScope = FenceProof.scope(insert, table, rules, sources());

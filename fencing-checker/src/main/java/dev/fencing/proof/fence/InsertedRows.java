@@ -1,12 +1,12 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.EpochNames;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Operand;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.sql.Tokens;
@@ -51,8 +51,8 @@ public record InsertedRows(
             verdicts.add(
                     row.values().size() == columns.size()
                             ? verdictOnEpoch(row, row.values().get(epoch))
-                            : notAdvanced(Reason.Kind.STORES_UNKNOWN.saying("the value that it stores in " + scope.epochInMessages()
-                                    + " cannot be determined")));
+                            : notAdvanced(Reason.Kind.STORES_UNKNOWN.saying("the value that it stores in "
+                                    + scope.epochInMessages() + " cannot be determined")));
         }
         return Verdicts.mostSevere(verdicts);
     }
@@ -110,8 +110,10 @@ public record InsertedRows(
         }
         return new Verdict.NotFromClaim(
                 value.tokens(),
-                Reason.Kind.STORES_OTHER_VALUE.saying("it sets " + scope.epochInMessages() + " to " + scope.wording().quote(value.tokens()) + ", which is "
-                        + value.kind(), scope.wording().quote(value.tokens())));
+                Reason.Kind.STORES_OTHER_VALUE.saying(
+                        "it sets " + scope.epochInMessages() + " to "
+                                + scope.wording().quote(value.tokens()) + ", which is " + value.kind(),
+                        scope.wording().quote(value.tokens())));
     }
 
     /**

@@ -1,9 +1,9 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Scope;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Query;
@@ -57,8 +57,8 @@ public final class MergeProof {
     private Verdict inserted(Write.Branch.Inserts inserts) {
         if (inserts.columns().isEmpty()) {
             return new Verdict.NotAdvanced(
-                    Reason.Kind.BRANCH_WITHOUT_COLUMNS.saying("its INSERT has no column list, so the value of " + scope.epochInMessages()
-                            + " cannot be determined"),
+                    Reason.Kind.BRANCH_WITHOUT_COLUMNS.saying("its INSERT has no column list, so the value of "
+                            + scope.epochInMessages() + " cannot be determined"),
                     List.of());
         }
         Select row = Select.row(merge.at(), inserts.values());

@@ -1,9 +1,9 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBounds.Bound;
 import dev.fencing.proof.EpochUse;
+import dev.fencing.proof.Reason;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.FencedTable.Comparison;
 import dev.fencing.table.Wording;
@@ -55,17 +55,23 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
             EpochBounds.Culprit culprit = bound.get().culprit().get();
             return new Verdict.NotFromClaim(
                     culprit.value(),
-                    Reason.Kind.COMPARES_OTHER_VALUE.saying("it compares " + epoch + " with " + wording.quote(culprit.value()) + ", which is " + culprit.why(), wording.quote(culprit.value())));
+                    Reason.Kind.COMPARES_OTHER_VALUE.saying(
+                            "it compares " + epoch + " with " + wording.quote(culprit.value()) + ", which is "
+                                    + culprit.why(),
+                            wording.quote(culprit.value())));
         }
         if (bound.isPresent() && !isSufficient(bound.get(), table)) {
-            return new Verdict.MissingPredicate(Reason.Kind.MATCHES_EQUAL.saying("its condition also matches an equal epoch, and "
-                    + wording.table(table.name()) + " is strict (one write per row and epoch)"));
+            return new Verdict.MissingPredicate(
+                    Reason.Kind.MATCHES_EQUAL.saying("its condition also matches an equal epoch, and "
+                            + wording.table(table.name()) + " is strict (one write per row and epoch)"));
         }
         if (bound.isPresent()) {
-            return new Verdict.MissingPredicate(Reason.Kind.BRANCHES_DIFFER.saying("the branches of its OR compare " + epoch + " with different tokens"));
+            return new Verdict.MissingPredicate(Reason.Kind.BRANCHES_DIFFER.saying(
+                    "the branches of its OR compare " + epoch + " with different tokens"));
         }
-        return new Verdict.MissingPredicate(
-                facts.why().orElse(Reason.Kind.NOT_COMPARED.saying("its condition does not compare " + epoch + " with the claim's epoch")));
+        return new Verdict.MissingPredicate(facts.why()
+                .orElse(Reason.Kind.NOT_COMPARED.saying(
+                        "its condition does not compare " + epoch + " with the claim's epoch")));
     }
 
     private static boolean isSufficient(Bound bound, FencedTable table) {

@@ -1,11 +1,11 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochBounds.Bound;
 import dev.fencing.proof.EpochRef;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Operand;
 import dev.fencing.proof.OperandParser;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Strength;
 import dev.fencing.proof.Term;
@@ -50,7 +50,8 @@ public final class StoredEpoch {
                     && KeptEpoch.areKnown(assignments)) {
                 return new Verdict.Fenced(equalUses.get());
             }
-            return notAdvanced(Reason.Kind.NOT_STORED.saying("it compares " + scope.epochInMessages() + " but does not set it"));
+            return notAdvanced(
+                    Reason.Kind.NOT_STORED.saying("it compares " + scope.epochInMessages() + " but does not set it"));
         }
         // Check every assignment to the epoch column: if there are several, databases differ in which one takes effect.
         Set<EpochUse> uses = new LinkedHashSet<>();
@@ -69,11 +70,14 @@ public final class StoredEpoch {
             Tokens added = assignment.added().get();
             return new Verdict.NotFromClaim(
                     added,
-                    Reason.Kind.ADDS.saying("it adds " + scope.wording().quote(added) + " to " + scope.epochInMessages()
-                            + " instead of storing the token", scope.wording().quote(added)));
+                    Reason.Kind.ADDS.saying(
+                            "it adds " + scope.wording().quote(added) + " to " + scope.epochInMessages()
+                                    + " instead of storing the token",
+                            scope.wording().quote(added)));
         }
         if (assignment.value().isEmpty()) {
-            return notAdvanced(Reason.Kind.STORES_UNKNOWN.saying("the value that it stores in " + scope.epochInMessages() + " cannot be determined"));
+            return notAdvanced(Reason.Kind.STORES_UNKNOWN.saying(
+                    "the value that it stores in " + scope.epochInMessages() + " cannot be determined"));
         }
         Operand value = values.parse(assignment.value());
         Optional<EpochRef> ref = value.epoch().or(() -> greatest(value));
@@ -88,8 +92,10 @@ public final class StoredEpoch {
         }
         return new Verdict.NotFromClaim(
                 value.tokens(),
-                Reason.Kind.STORES_OTHER_VALUE.saying("it sets " + scope.epochInMessages() + " to " + scope.wording().quote(value.tokens()) + ", which is "
-                        + value.kind(), scope.wording().quote(value.tokens())));
+                Reason.Kind.STORES_OTHER_VALUE.saying(
+                        "it sets " + scope.epochInMessages() + " to "
+                                + scope.wording().quote(value.tokens()) + ", which is " + value.kind(),
+                        scope.wording().quote(value.tokens())));
     }
 
     private Verdict stored(EpochRef ref, List<Assignment> all) {
@@ -100,7 +106,8 @@ public final class StoredEpoch {
         Bound bound = predicate.proved().get(ref.key());
         if (bound == null) {
             return new Verdict.NotAdvanced(
-                    Reason.Kind.STORES_OTHER_EPOCH.saying("it compares " + scope.epochInMessages() + " with one value and sets it to another"),
+                    Reason.Kind.STORES_OTHER_EPOCH.saying(
+                            "it compares " + scope.epochInMessages() + " with one value and sets it to another"),
                     Stream.concat(predicate.uses().stream(), stored.stream()).toList());
         }
         if (bound.strength() == Strength.IN_SEQUENCE && !storesSequence(bound.sequence(), all)) {

@@ -1,7 +1,7 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochUse;
+import dev.fencing.proof.Reason;
 import dev.fencing.sql.Tokens;
 import java.util.List;
 

@@ -40,9 +40,10 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
         if (isInTransaction(declared)) {
             return WriteKindNames.isDdl(write) && !origin.context().generated()
                     ? Optional.of(Diagnostic.of(
-                            Rule.UnfencedWrite,
-                            subject + " and, on some databases, commits before the claim is checked.",
-                            "Use DELETE or INSERT in the fenced transaction.").keyed("ddl", kind))
+                                    Rule.UnfencedWrite,
+                                    subject + " and, on some databases, commits before the claim is checked.",
+                                    "Use DELETE or INSERT in the fenced transaction.")
+                            .keyed("ddl", kind))
                     : Optional.empty();
         }
         ClaimCheck.Result result =
@@ -55,9 +56,10 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                 ? ", and its claim check " + flawed.why().text() + "."
                 : " without checking the claim, and is not known to run in a fenced transaction.";
         return Optional.of(Diagnostic.of(
-                declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite,
-                subject + problem,
-                advice(write, result, declarations.claims().isEmpty())).keyed(kind, flawOf(result).key()));
+                        declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite,
+                        subject + problem,
+                        advice(write, result, declarations.claims().isEmpty()))
+                .keyed(kind, flawOf(result).key()));
     }
 
     /**
@@ -81,22 +83,28 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                 ClaimCheck.of(declared.step().statement().tokens(), write, declared.proofRules(), declarations);
         Optional<Reason> problem = result instanceof ClaimCheck.Checked checked
                 ? bindings.other(checked.uses())
-                        .map(value -> Reason.Kind.BOUND_TO_OTHER.saying("its claim check is bound to " + value + ", not to the claim's epoch", value))
+                        .map(value -> Reason.Kind.BOUND_TO_OTHER.saying(
+                                "its claim check is bound to " + value + ", not to the claim's epoch", value))
                 : Optional.of(flawOf(result));
-return problem.filter(any -> declarations.claims().isEmpty()
+        return problem.filter(any -> declarations.claims().isEmpty()
                         || !declared.isTopLevel()
                         || !origin.context().values().commitWithCheck())
                 .map(reason -> Diagnostic.of(
-                        Rule.UnfencedInsert,
-                        "A stale worker can add a row to " + declared.tableInMessages() + " with this "
-                                + WriteKindNames.of(write) + ": " + reason.text() + ".",
-                        advice(write, result, false)).keyed(WriteKindNames.of(write), reason.key()));
+                                Rule.UnfencedInsert,
+                                "A stale worker can add a row to " + declared.tableInMessages() + " with this "
+                                        + WriteKindNames.of(write) + ": " + reason.text() + ".",
+                                advice(write, result, false))
+                        .keyed(WriteKindNames.of(write), reason.key()));
     }
 
-private static Reason flawOf(ClaimCheck.Result result) {
-return result instanceof ClaimCheck.Flawed flawed ? new Reason(flawed.why().kind(), flawed.why().details(), "its claim check " + flawed.why().text())
-: Reason.Kind.NO_CLAIM_CHECK.saying("it does not check the claim");
-}
+    private static Reason flawOf(ClaimCheck.Result result) {
+        return result instanceof ClaimCheck.Flawed flawed
+                ? new Reason(
+                        flawed.why().kind(),
+                        flawed.why().details(),
+                        "its claim check " + flawed.why().text())
+                : Reason.Kind.NO_CLAIM_CHECK.saying("it does not check the claim");
+    }
 
     /**
      * Whether the write runs in a fenced transaction. A write in the body of a routine or trigger does not count: it

@@ -296,6 +296,8 @@ final class ClaimRules {
                 && (write.at().hasAny("NEXTVAL")
                         || (write.at().hasAny("NEXT") && write.at().hasAny("VALUE")))) {
             keys.addSequence();
+        } else if (sound.claims()) {
+            keys.addCountingClaim();
         }
         if (sound.claims()
                 && origin instanceof SqlOrigin.Code code

@@ -56,7 +56,7 @@ record IndirectWriteRules(SqlOrigin origin, WriteChecker writes, ClaimCheckRules
         }
         return claimChecks
                 .transaction(write, table)
-                .map(each ->
-                        Diagnostic.of(Rule.IndirectWrite, each.message() + " " + how.explanation(), each.advice()).keyed(each.key(), how.links()));
+                .map(each -> Diagnostic.of(Rule.IndirectWrite, each.message() + " " + how.explanation(), each.advice())
+                        .keyed(each.key(), how.links()));
     }
 }

@@ -104,8 +104,8 @@ final class LimitRules {
                         ? "a protected table"
                         : origin.wording(tables.get(0)).table(tables.get(0)))
                 + " and was not analysed: it exceeds the limit of " + limit.description() + ".";
-        Diagnostic diagnostic =
-                Diagnostic.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, ADVICE).keyed(limit);
+        Diagnostic diagnostic = Diagnostic.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, ADVICE)
+                .keyed(limit);
         Tokens at = write.at();
         return new PendingResult(
                 step,

@@ -25,9 +25,10 @@ final class NonJobRules {
         String subject = "This " + WriteKindNames.of(write) + " of a @NonJobWriter ";
         if (WriteKindNames.isDdl(write) && !context.generated()) {
             return Optional.of(Diagnostic.of(
-                    Rule.UnfencedWrite,
-                    subject + "bypasses the row guards of " + declared.tableInMessages() + ".",
-                    "Use DELETE or INSERT.").keyed("ddl", WriteKindNames.of(write)));
+                            Rule.UnfencedWrite,
+                            subject + "bypasses the row guards of " + declared.tableInMessages() + ".",
+                            "Use DELETE or INSERT.")
+                    .keyed("ddl", WriteKindNames.of(write)));
         }
         if (!table.hasEpochColumn() || KeptEpoch.holds(write, table)) {
             return Optional.empty();
@@ -38,10 +39,11 @@ final class NonJobRules {
                         .map(name -> " and " + wording.column(name))
                         .orElse("");
         return Optional.of(Diagnostic.of(
-                Rule.UnfencedWrite,
-                subject + "may change the epoch of " + declared.tableInMessages()
-                        + " rows. A lower epoch admits stale workers, and a higher one locks out later claims.",
-                "Use an UPDATE or INSERT that names its columns, and leave out " + columns + ".").keyed("changes epoch", WriteKindNames.of(write)));
+                        Rule.UnfencedWrite,
+                        subject + "may change the epoch of " + declared.tableInMessages()
+                                + " rows. A lower epoch admits stale workers, and a higher one locks out later claims.",
+                        "Use an UPDATE or INSERT that names its columns, and leave out " + columns + ".")
+                .keyed("changes epoch", WriteKindNames.of(write)));
     }
 
     /**

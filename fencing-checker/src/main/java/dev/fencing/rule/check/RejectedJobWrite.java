@@ -69,6 +69,9 @@ record RejectedJobWrite(
     Diagnostic ofClaim(Reason reason) {
         Diagnostic plain =
                 ClaimMessages.claim(protocol.table(), declared.write(), reason, nextEpoch, declared.wording());
+        if (onlyCounts()) {
+            return ofCountingTable(plain);
+        }
         List<String> writtenBack = ClaimWrites.writtenBack(target, declared.write());
         if (hasOneText() && isBesideClaimMethod() && !writtenBack.isEmpty()) {
             return orOwnColumn(plain.withAdvice(without(writtenBack)));
@@ -78,6 +81,23 @@ record RejectedJobWrite(
                         ? asEnd(plain)
                         : corrected(plain, true, Optional.empty())
                                 .fixedBy(endsClaim() ? FixKind.END_CLAIM : FixKind.CLAIM));
+    }
+
+    /** No condition selects the free rows of a table that has neither a status nor a lease. */
+    private boolean onlyCounts() {
+        return !target.hasStatus() && !target.hasLease() && origin.canReplaceStatement();
+    }
+
+    private Diagnostic ofCountingTable(Diagnostic plain) {
+        String epoch = declared.wording().column(target.epochColumn());
+        String claim = target.hasTicket()
+                ? "store a new UUID.randomUUID() in " + epoch
+                : "set " + epoch + " = " + raisedEpoch() + ", and start a new row at 1";
+        return plain.withAdvice(Advice.of(
+                setting.inClaimMethod()
+                        ? "In each claim, " + claim + "."
+                        : "If it claims the job, annotate its method with @ClaimStatement, " + claim
+                                + ". If the worker runs it, select its job by " + claimColumns() + "."));
     }
 
     private Advice without(List<String> columns) {
@@ -124,6 +144,9 @@ record RejectedJobWrite(
         Write.ToTable write = declared.write();
         Wording wording = declared.wording();
         Diagnostic plain = ClaimMessages.acknowledgement(table, write, reason, nextEpoch, wording, hasOneText());
+        if (onlyCounts() && !ClaimWrites.discardsRows(write)) {
+            return ofCountingTable(plain);
+        }
         Optional<Diagnostic> special = origin.canReplaceStatement()
                 ? ofEnqueuing(plain).or(() -> ofOtherJobs(plain, mayBeRequest)).or(() -> ofBatch(plain, mayBeRequest))
                 : Optional.empty();
@@ -297,14 +320,13 @@ record RejectedJobWrite(
     }
 
     private Advice ofOperator(boolean annotationIsEnough) {
-boolean needsNoEnding = annotationIsEnough || declared.write() instanceof Write.Delete;
+        boolean needsNoEnding = annotationIsEnough || declared.write() instanceof Write.Delete;
         Wording wording = declared.wording();
         return Advice.of("")
                 .appendCode(language ->
                         language.nonJobWriter(wording.table(protocol.table().name()), false))
-                .keyed("operator", needsNoEnding).append(needsNoEnding
-                                ? "."
-                                : ", and also set " + ending() + ", which stops a running worker.");
+                .keyed("operator", needsNoEnding)
+                .append(needsNoEnding ? "." : ", and also set " + ending() + ", which stops a running worker.");
     }
 
     private String ending() {
@@ -328,7 +350,7 @@ boolean needsNoEnding = annotationIsEnough || declared.write() instanceof Write.
     }
 
     /** A fix that fits one variant of a dynamic statement may not fit the others. */
-private boolean hasOneText() {
+    private boolean hasOneText() {
         return hasCallers() && origin.canReplaceStatement();
     }
 

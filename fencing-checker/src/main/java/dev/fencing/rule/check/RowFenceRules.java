@@ -1,7 +1,7 @@
 package dev.fencing.rule.check;
 
-import dev.fencing.proof.Reason;
 import dev.fencing.proof.EpochUse;
+import dev.fencing.proof.Reason;
 import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.proof.fence.Verdict;
 import dev.fencing.rule.context.EpochBindings;
@@ -41,6 +41,9 @@ record RowFenceRules(
             diagnostic = diagnostic.map(each -> write.advisor(origin)
                     .forFencedTable(
                             each, table, write.target(), verdict, corrected -> isFenced(corrected, write, table)));
+        }
+        if (!write.isIndirect() && reason(verdict).kind() == Reason.Kind.MATCHES_EQUAL) {
+            diagnostic = diagnostic.map(each -> Messages.orSecondWrite(each, table));
         }
         if (notPermitted.isPresent()) {
             // The user must move the SQL into a permitted method. If the SQL is also wrong, show both steps.
@@ -87,7 +90,10 @@ record RowFenceRules(
         WrittenTable target = write.target();
         boolean epochHidden = target.epochColumn().isEmpty();
         Reason reason = epochHidden
-                ? Reason.Kind.HIDDEN_BY_VIEW.saying("its target " + target.name() + " does not expose " + table.epochColumn(), target.name().toString()): reason(verdict);
+                ? Reason.Kind.HIDDEN_BY_VIEW.saying(
+                        "its target " + target.name() + " does not expose " + table.epochColumn(),
+                        target.name().toString())
+                : reason(verdict);
         Optional<Diagnostic> diagnostic = diagnose(write, table, verdict, reason);
         if (write.isIndirect()) {
             return diagnostic.map(any -> Messages.trigger(

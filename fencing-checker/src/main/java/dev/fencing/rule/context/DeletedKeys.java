@@ -26,6 +26,8 @@ public final class DeletedKeys {
     private boolean hasConstantClaim;
     private boolean hasAcceptedDelete;
     private boolean usesSequence;
+    private boolean hasSharedCounter;
+    private boolean hasCountingClaim;
     private final Set<String> held = new HashSet<>();
     private final Map<Insert, Reuse> answers = new HashMap<>();
 
@@ -37,6 +39,16 @@ public final class DeletedKeys {
     /** Notes a claim that takes its epoch from a sequence, which issues none twice. */
     public void addSequence() {
         usesSequence = true;
+    }
+
+    /** Notes that the runtime's claims take their epochs from a shared counter. */
+    public void addSharedCounter() {
+        hasSharedCounter = true;
+    }
+
+    /** Notes a claim in SQL that takes its epoch from the row. */
+    public void addCountingClaim() {
+        hasCountingClaim = true;
     }
 
     /** Notes a delete, and returns whether the next claim inserts the row again with an epoch that was already used. */
@@ -68,7 +80,7 @@ public final class DeletedKeys {
     }
 
     private Reuse judge(List<Set<String>> key) {
-        if (!isDeleted || usesSequence || hasConstantClaim) {
+        if (!isDeleted || usesSequence || (hasSharedCounter && !hasCountingClaim) || hasConstantClaim) {
             return Reuse.NEVER;
         }
         return key.stream().anyMatch(column -> Collections.disjoint(column, held)) ? Reuse.POSSIBLE : Reuse.SHOWN;

@@ -40,7 +40,8 @@ final class Additions {
         if (write instanceof Write.Update update) {
             List<Advice> additions = new ArrayList<>();
             if (!assigns(update.assignments(), column)) {
-                additions.add(Advice.of("to its SET list: " + column + " = " + epoch).keyed("set", epoch));
+                additions.add(
+                        Advice.of("to its SET list: " + column + " = " + epoch).keyed("set", epoch));
             }
             if (!conditionIsFenced) {
                 additions.add(toCondition(update.condition(), predicate));
@@ -54,7 +55,11 @@ final class Additions {
                 && insert.onExisting() instanceof Write.OnExisting.Fails
                 && insert.columns().filter(columns -> !columns.contains(column)).isPresent();
         return plain
-                ? instructions(origin, List.of(Advice.of("to its columns: " + column), Advice.of("to each row of its values: " + epoch).keyed("values", epoch)))
+                ? instructions(
+                        origin,
+                        List.of(
+                                Advice.of("to its columns: " + column),
+                                Advice.of("to each row of its values: " + epoch).keyed("values", epoch)))
                 : Optional.empty();
     }
 
@@ -76,7 +81,8 @@ final class Additions {
                     ? instructions(
                             origin,
                             List.of(Advice.of("to its SET list: " + column + " = "
-                                    + counters.nextValues().getOrDefault(column, column + " + 1")).keyed("raise")))
+                                            + counters.nextValues().getOrDefault(column, column + " + 1"))
+                                    .keyed("raise")))
                     : Optional.empty();
         }
         String predicate = column + " = " + epochParameter(write, column, origin, wording) + also;
@@ -92,7 +98,8 @@ final class Additions {
     }
 
     private static Advice toCondition(Condition condition, String predicate) {
-        return Advice.of("to its condition: " + (condition.parts().isEmpty() ? "" : "AND ") + predicate).keyed("where", condition.parts().isEmpty(), predicate);
+        return Advice.of("to its condition: " + (condition.parts().isEmpty() ? "" : "AND ") + predicate)
+                .keyed("where", condition.parts().isEmpty(), predicate);
     }
 
     private static boolean assigns(List<Assignment> assignments, String column) {
@@ -100,7 +107,10 @@ final class Additions {
     }
 
     private static Optional<Advice> instructions(SqlOrigin origin, List<Advice> additions) {
-        return additions.stream().reduce((first, second) -> first.append(", and ").append(second))
-.map(all -> Advice.of("Outside any " + Messages.dynamicElement(origin.notation()) + ", add ").append(all).append("."));
+        return additions.stream()
+                .reduce((first, second) -> first.append(", and ").append(second))
+                .map(all -> Advice.of("Outside any " + Messages.dynamicElement(origin.notation()) + ", add ")
+                        .append(all)
+                        .append("."));
     }
 }

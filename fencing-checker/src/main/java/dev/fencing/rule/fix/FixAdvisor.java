@@ -177,13 +177,12 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
     }
 
     private Diagnostic withAdditions(Diagnostic diagnostic, String epochColumn, Optional<Advice> additions) {
-        
+
         boolean hasOr = diagnostic.rule() == Rule.MissingEpochPredicate
                 && (new MisplacedOr(epochColumn).isIn(write)
                         || Condition.partsOf(write).stream()
                                 .anyMatch(part -> BooleanExpression.of(part, false) instanceof BooleanExpression.Or));
         return diagnostic.withAdvice(additions
-                
                 .map(advice -> hasOr ? advice.as(FixKind.ADD_BESIDE_OR) : advice)
                 .orElseGet(() -> diagnostic.advice().withEpoch(origin.placeholder())));
     }

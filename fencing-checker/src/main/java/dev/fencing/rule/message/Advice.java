@@ -45,11 +45,15 @@ public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullS
 
     /** Appends other advice, whose kind applies if this has none. */
     public Advice append(Advice other) {
-        return with(other.parts.stream()).as(kind == FixKind.OTHER ? other.kind : kind).withKey(key + other.key);
-}
+        return with(other.parts.stream())
+                .as(kind == FixKind.OTHER ? other.kind : kind)
+                .withKey(key + other.key);
+    }
 
-/** Adds to the {@link VariantKey}. */
-public Advice keyed(Object... facts) { return withKey(key + VariantKey.of(facts)); }
+    /** Adds to the {@link VariantKey}. */
+    public Advice keyed(Object... facts) {
+        return withKey(key + VariantKey.of(facts));
+    }
 
     public Advice appendCode(Function<Language, String> code) {
         return with(Stream.of(new Code(code.apply(Language.JAVA), code.apply(Language.KOTLIN))));
@@ -89,10 +93,13 @@ public Advice keyed(Object... facts) { return withKey(key + VariantKey.of(facts)
                 .collect(Collectors.joining());
     }
 
-    private Advice withKey(String other) { return new Advice(kind, parts, epoch, fullStop, other); }
+    private Advice withKey(String other) {
+        return new Advice(kind, parts, epoch, fullStop, other);
+    }
 
-private Advice filled() {
-        return of("").as(kind).withKey(key)
+    private Advice filled() {
+        return of("").as(kind)
+                .withKey(key)
                 .with(parts.stream().map(part -> part instanceof Epoch ? new Text(epoch) : part))
                 .append(fullStop ? "." : "");
     }

@@ -50,15 +50,21 @@ public final class ClaimMessages {
                                         ? "Add FOR UPDATE to the subquery, which must select only a free row:"
                                         : "Claim only a free row:")
                                 + " WHERE … AND (" + claimable(table, wording) + ")";
-        Advice advice = table.hasTicket() || onDuplicateKey ? Advice.of(fix).keyed("claim", !table.hasTicket())
-: Advice.of(fix).keyed("claim", ClaimWrites.increments(table, write), ClaimWrites.hasUnlockedQuery(write));
-EpochSubstitute substitute = EpochSubstitute.in(table, write);
-return Diagnostic.of(
-                Rule.UnfencedClaim,
-                "This claim of " + wording.table(table.name()) + " is not fenced because " + reason.text() + "."
-                        + substitute.sentence,
-                ClaimWrites.mayEndClaim(table, write)
-                        ? advice.append(". If the holder runs it, add AND " + epoch + " = ").appendEpoch().keyed("or holder") : advice).keyed(reason.key(), substitute);
+        Advice advice = table.hasTicket() || onDuplicateKey
+                ? Advice.of(fix).keyed("claim", !table.hasTicket())
+                : Advice.of(fix)
+                        .keyed("claim", ClaimWrites.increments(table, write), ClaimWrites.hasUnlockedQuery(write));
+        EpochSubstitute substitute = EpochSubstitute.in(table, write);
+        return Diagnostic.of(
+                        Rule.UnfencedClaim,
+                        "This claim of " + wording.table(table.name()) + " is not fenced because " + reason.text() + "."
+                                + substitute.sentence,
+                        ClaimWrites.mayEndClaim(table, write)
+                                ? advice.append(". If the holder runs it, add AND " + epoch + " = ")
+                                        .appendEpoch()
+                                        .keyed("or holder")
+                                : advice)
+                .keyed(reason.key(), substitute);
     }
 
     /**
@@ -112,36 +118,47 @@ return Diagnostic.of(
                 : unheld(table, wording);
     }
 
-    private static boolean releases(ClaimTable table, Write write) { return table.hasStatus() && table.hasLease() && ClaimWrites.mayRelease(table, write); }
+    private static boolean releases(ClaimTable table, Write write) {
+        return table.hasStatus() && table.hasLease() && ClaimWrites.mayRelease(table, write);
+    }
 
-static String unheld(ClaimTable table, Wording wording) {
+    static String unheld(ClaimTable table, Wording wording) {
         return table.hasStatus()
                 ? wording.column(table.statusColumn()) + " NOT IN " + claimedStatuses(table)
                 : unleased(table, wording);
     }
 
     private static String unleased(ClaimTable table, Wording wording) {
+        if (!table.hasLease()) {
+            return wording.column(table.epochColumn()) + " = <the epoch that was read>";
+        }
         return wording.column(table.leaseColumn()) + " IS NULL OR " + expired(table, wording);
     }
 
     /** What a condition compares instead of an epoch, with the sentence that says why that is not enough. */
-private enum EpochSubstitute {
-NONE(""),
-OWNER(" An owner's name is the same for each of its claims."),
-ATTEMPTS(" An attempt counter cannot order claims unless it is the declared epoch.");
+    private enum EpochSubstitute {
+        NONE(""),
+        OWNER(" An owner's name is the same for each of its claims."),
+        ATTEMPTS(" An attempt counter cannot order claims unless it is the declared epoch.");
 
-private final String sentence;
+        private final String sentence;
 
-EpochSubstitute(String sentence) { this.sentence = sentence; }
+        EpochSubstitute(String sentence) {
+            this.sentence = sentence;
+        }
 
-static EpochSubstitute in(ClaimTable table, Write write) {
-List<Tokens> clauses = Condition.partsOf(write);
-if (table.hasTicket()) { return NONE; } else if (ClaimWrites.mentionsOwner(clauses)) { return OWNER; }
-return ClaimWrites.mentionsAttempts(clauses) ? ATTEMPTS : NONE;
-}
-}
+        static EpochSubstitute in(ClaimTable table, Write write) {
+            List<Tokens> clauses = Condition.partsOf(write);
+            if (table.hasTicket()) {
+                return NONE;
+            } else if (ClaimWrites.mentionsOwner(clauses)) {
+                return OWNER;
+            }
+            return ClaimWrites.mentionsAttempts(clauses) ? ATTEMPTS : NONE;
+        }
+    }
 
-/** Reports a claim whose status is missing from the table's declaration. */
+    /** Reports a claim whose status is missing from the table's declaration. */
     public static Diagnostic undeclaredStatus(ClaimTable table, String status, Wording wording) {
         // The default was not chosen by the user, so the right declaration does not keep it.
         List<String> held = Stream.concat(
@@ -159,32 +176,38 @@ return ClaimWrites.mentionsAttempts(clauses) ? ATTEMPTS : NONE;
                         "Declare claimedStatuses = " + (held.size() == 1 ? quoted : "{" + quoted + "}")
                                 + " in @ClaimTable, or " + String.join("|", held)
                                 + " as the fourth setting of the option claimTables.")
-                .fixedBy(FixKind.DECLARE_STATUS).keyed("undeclared", status);
+                .fixedBy(FixKind.DECLARE_STATUS)
+                .keyed("undeclared", status);
     }
 
     /** Reports a DELETE of a job whose next claim would insert the row again, and so reuse an old epoch. */
     public static Diagnostic restart(ClaimTable table, Wording wording) {
         return Diagnostic.of(
-                Rule.EpochReset,
-                "Deleting this row restarts " + table.name() + "." + wording.column(table.epochColumn())
-                        + ", because the next claim inserts a constant epoch.",
-                "Keep the row and release it with UPDATE " + table.name() + " SET "
-                        + (table.hasStatus()
-                                ? wording.column(table.statusColumn()) + " = <a free status>"
-                                : wording.column(table.leaseColumn())
-                                        + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY
-                                                ? " = CURRENT_TIMESTAMP"
-                                                : " = NULL"))
-                        + " WHERE …").keyed("restart");
+                        Rule.EpochReset,
+                        "Deleting this row restarts " + table.name() + "." + wording.column(table.epochColumn())
+                                + ", because the next claim inserts a constant epoch.",
+                        !table.hasStatus() && !table.hasLease()
+                                ? "Keep the row, or take each epoch from a sequence."
+                                : "Keep the row and release it with UPDATE " + table.name() + " SET "
+                                        + (table.hasStatus()
+                                                ? wording.column(table.statusColumn()) + " = <a free status>"
+                                                : wording.column(table.leaseColumn())
+                                                        + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY
+                                                                ? " = CURRENT_TIMESTAMP"
+                                                                : " = NULL"))
+                                        + " WHERE …")
+                .keyed("restart");
     }
 
     /** Reports a write that binds {@code what}, a Java value that is not an epoch, to the epoch column. */
     public static Diagnostic storesOther(ClaimTable table, String what, Wording wording) {
         return Diagnostic.of(
-                Rule.UnfencedClaim,
-                "This statement sets " + table.name() + "." + wording.column(table.epochColumn()) + " to " + what
-                        + ", so an epoch may be issued twice.",
-                "Leave " + wording.column(table.epochColumn()) + " out of the SET list: only a claim changes it.").keyed("stores", what);
+                        Rule.UnfencedClaim,
+                        "This statement sets " + table.name() + "." + wording.column(table.epochColumn()) + " to "
+                                + what + ", so an epoch may be issued twice.",
+                        "Leave " + wording.column(table.epochColumn())
+                                + " out of the SET list: only a claim changes it.")
+                .keyed("stores", what);
     }
 
     public static Diagnostic claimOutside(ClaimTable table, Optional<InterfaceMethod> method, Wording wording) {
@@ -195,7 +218,8 @@ return ClaimWrites.mentionsAttempts(clauses) ? ATTEMPTS : NONE;
                         method.map(m -> "Annotate " + m.name() + " with @ClaimStatement")
                                         .orElse("Move it into a method annotated @ClaimStatement")
                                 + ".")
-                .fixedBy(FixKind.MARK_CLAIM).keyed("unmarked");
+                .fixedBy(FixKind.MARK_CLAIM)
+                .keyed("unmarked");
     }
 
     /**
@@ -208,39 +232,46 @@ return ClaimWrites.mentionsAttempts(clauses) ? ATTEMPTS : NONE;
                 + " may change a row that another worker holds because " + reason.text() + ".";
         if (ClaimWrites.discardsRows(write)) {
             return Diagnostic.of(
-                    Rule.UnfencedAcknowledgement,
-                    problem + " Removing or replacing rows restarts their epochs.",
-                    "Update the rows instead.").keyed(reason.key(), "discards");
+                            Rule.UnfencedAcknowledgement,
+                            problem + " Removing or replacing rows restarts their epochs.",
+                            "Update the rows instead.")
+                    .keyed(reason.key(), "discards");
         }
         String onlyFree = "AND (" + free(table, write, wording) + ")";
         if (ClaimWrites.isByNonHolder(table, write)) {
             return Diagnostic.of(
-                    Rule.UnfencedAcknowledgement,
-                    problem,
-                    Advice.of("Change only unclaimed rows: " + onlyFree
-                            + (hasCallers
-                                    ? ""
-                                    : ". To stop a running job, also set " + ending(table, nextEpoch, wording)
-                                            + " in a method with @NonJobWriter.")).keyed("only free", releases(table, write))).keyed(reason.key(), EpochSubstitute.NONE);
+                            Rule.UnfencedAcknowledgement,
+                            problem,
+                            Advice.of("Change only unclaimed rows: " + onlyFree
+                                            + (hasCallers
+                                                    ? ""
+                                                    : ". To stop a running job, also set "
+                                                            + ending(table, nextEpoch, wording)
+                                                            + " in a method with @NonJobWriter."))
+                                    .keyed("only free", releases(table, write)))
+                    .keyed(reason.key(), EpochSubstitute.NONE);
         }
         EpochSubstitute substitute = EpochSubstitute.in(table, write);
         return Diagnostic.of(
-                Rule.UnfencedAcknowledgement,
-                problem + substitute.sentence,
-                Advice.of(
-                                ClaimWrites.hasNoCondition(write)
-                                        ? "Select the job by key and epoch: WHERE <its key> AND " + comparison
-                                        : "Add to its condition: AND " + comparison)
-                        .appendEpoch().keyed("compare", ClaimWrites.hasNoCondition(write))).keyed(reason.key(), substitute);
+                        Rule.UnfencedAcknowledgement,
+                        problem + substitute.sentence,
+                        Advice.of(
+                                        ClaimWrites.hasNoCondition(write)
+                                                ? "Select the job by key and epoch: WHERE <its key> AND " + comparison
+                                                : "Add to its condition: AND " + comparison)
+                                .appendEpoch()
+                                .keyed("compare", ClaimWrites.hasNoCondition(write)))
+                .keyed(reason.key(), substitute);
     }
 
     /** Reports a write by a {@code @NonJobWriter} that changes a claim without its holder noticing. */
     public static Diagnostic ofNonJobWriter(ClaimTable table, String nextEpoch, Wording wording) {
         return Diagnostic.of(
-                Rule.UnfencedAcknowledgement,
-                "This write of a @NonJobWriter may change a claim in " + wording.table(table.name())
-                        + " without its holder noticing.",
-                "Also set " + ending(table, nextEpoch, wording) + ", which stops a running worker.").keyed("unnoticed");
+                        Rule.UnfencedAcknowledgement,
+                        "This write of a @NonJobWriter may change a claim in " + wording.table(table.name())
+                                + " without its holder noticing.",
+                        "Also set " + ending(table, nextEpoch, wording) + ", which stops a running worker.")
+                .keyed("unnoticed");
     }
 
     /**
@@ -251,8 +282,9 @@ return ClaimWrites.mentionsAttempts(clauses) ? ATTEMPTS : NONE;
                         || ClaimWrites.isByNonHolder(table, write)
                         || EpochSubstitute.in(table, write) != EpochSubstitute.NONE
                 ? usual
-                : usual.withAlternative(
-                        Advice.of("-- If its caller has no claim, add instead: AND (" + free(table, write, wording) + ")").keyed("or unclaimed", releases(table, write)));
+                : usual.withAlternative(Advice.of(
+                                "-- If its caller has no claim, add instead: AND (" + free(table, write, wording) + ")")
+                        .keyed("or unclaimed", releases(table, write)));
     }
 
     /** Returns the assignment by which code without a claim ends one. */
@@ -263,13 +295,14 @@ return ClaimWrites.mentionsAttempts(clauses) ? ATTEMPTS : NONE;
 
     public static Diagnostic withoutKey(ClaimTable table, Wording wording) {
         return Diagnostic.of(
-                Rule.UnfencedAcknowledgement,
-                "This write to " + wording.table(table.name())
-                        + " omits the key, so it may change other workers' rows with the same epoch.",
-                "Add the key to its condition:"
-                        + table.declaredKey().stream()
-                                .map(column -> " AND " + wording.column(column) + " = …")
-                                .collect(Collectors.joining())).keyed("no key");
+                        Rule.UnfencedAcknowledgement,
+                        "This write to " + wording.table(table.name())
+                                + " omits the key, so it may change other workers' rows with the same epoch.",
+                        "Add the key to its condition:"
+                                + table.declaredKey().stream()
+                                        .map(column -> " AND " + wording.column(column) + " = …")
+                                        .collect(Collectors.joining()))
+                .keyed("no key");
     }
 
     /** Reports a statement of the holder whose epoch parameter is bound to another value. */
@@ -285,8 +318,9 @@ return ClaimWrites.mentionsAttempts(clauses) ? ATTEMPTS : NONE;
     /** Adds a second suggestion to a write that code without a claim may make. */
     public static Diagnostic orNonJobWriter(ClaimTable table, Diagnostic diagnostic) {
         return diagnostic.withAlternative(
-                Advice.of("-- Or, if no worker runs it, annotate its method with @NonJobWriter(tables = \"" + table.name()
-                        + "\", reason = \"…\")").keyed("or operator"));
+                Advice.of("-- Or, if no worker runs it, annotate its method with @NonJobWriter(tables = \""
+                                + table.name() + "\", reason = \"…\")")
+                        .keyed("or operator"));
     }
 
     /**

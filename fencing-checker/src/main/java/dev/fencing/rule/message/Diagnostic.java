@@ -20,7 +20,13 @@ import java.util.Optional;
  * @param key the {@link VariantKey} of the problem, without that of the advice
  */
 public record Diagnostic(
-        Rule rule, String message, Advice advice, List<Edit> edits, boolean isSummary, Optional<Interleaving> order, String key) {
+        Rule rule,
+        String message,
+        Advice advice,
+        List<Edit> edits,
+        boolean isSummary,
+        Optional<Interleaving> order,
+        String key) {
 
     public Diagnostic {
         edits = List.copyOf(edits);
@@ -42,10 +48,12 @@ public record Diagnostic(
     /** Returns a copy with other advice and no edits. */
     public Diagnostic withAdvice(Advice other) {
         return new Diagnostic(rule, message, other, List.of(), false, Optional.empty(), key);
-}
+    }
 
-/** Adds to the {@link VariantKey}. */
-public Diagnostic keyed(Object... facts) { return new Diagnostic(rule, message, advice, edits, isSummary, order, key + VariantKey.of(facts)); }
+    /** Adds to the {@link VariantKey}. */
+    public Diagnostic keyed(Object... facts) {
+        return new Diagnostic(rule, message, advice, edits, isSummary, order, key + VariantKey.of(facts));
+    }
 
     /**
      * Returns a copy whose advice has a further step on a new line. The copy has no edits, because they would not
@@ -92,6 +100,7 @@ public Diagnostic keyed(Object... facts) { return new Diagnostic(rule, message, 
                         Optional.of(advice.text(Language.of(path))),
                         edits)
                 .fixedBy(advice.kind())
-                .shownBy(order).ofVariants(VariantKey.of(key, advice.key()));
+                .shownBy(order)
+                .ofVariants(VariantKey.of(key, advice.key()));
     }
 }

@@ -28,10 +28,12 @@ public final class Messages {
 
     public static Diagnostic unparsable(String kind, TableName table, Write.Unreadable write, Wording wording) {
         return Diagnostic.of(
-                Rule.UnparsableSql,
-                "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + write.why() + ".",
-                Advice.of("Correct the statement.")
-                        .as(write.isIncomplete() ? FixKind.COMPLETE_STATEMENT : FixKind.OTHER)).keyed("unparsable", kind, write.why());
+                        Rule.UnparsableSql,
+                        "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + write.why()
+                                + ".",
+                        Advice.of("Correct the statement.")
+                                .as(write.isIncomplete() ? FixKind.COMPLETE_STATEMENT : FixKind.OTHER))
+                .keyed("unparsable", kind, write.why());
     }
 
     /** Whether a finding of {@link #unparsable} is about a statement that every database rejects. */
@@ -48,9 +50,10 @@ public final class Messages {
                 tables.size() == 1 ? names : few ? "one of " + names : "any of " + tables.size() + " declared tables";
 
         return Diagnostic.of(
-                Rule.UnverifiableWrite,
-                "The target table of this " + kind + " is computed at run time and may be " + which + ".",
-                "Use a constant table name.").keyed(kind, few ? names : tables.size());
+                        Rule.UnverifiableWrite,
+                        "The target table of this " + kind + " is computed at run time and may be " + which + ".",
+                        "Use a constant table name.")
+                .keyed(kind, few ? names : tables.size());
     }
 
     public static Diagnostic unknownSql() {
@@ -80,7 +83,10 @@ public final class Messages {
                     .append(kind.equals("INSERT") ? "." : " and returns the update count.");
         }
         return Diagnostic.of(
-                Rule.UnfencedWrite, "This " + kind + " writes " + name + " outside a @FencedWrite method.", advice).keyed("unmarked", kind);
+                        Rule.UnfencedWrite,
+                        "This " + kind + " writes " + name + " outside a @FencedWrite method.",
+                        advice)
+                .keyed("unmarked", kind);
     }
 
     /** A mapper or repository method has no body to move, so the advice is to annotate it. */
@@ -101,18 +107,23 @@ public final class Messages {
     public static Diagnostic tableNotPermitted(String kind, FencedTable table, SqlOrigin.Code origin) {
         String name = origin.wording(table.name()).table(table.name());
         return Diagnostic.of(
-                Rule.UnfencedWrite,
-                "This " + kind + " writes " + name + ", which the method's @FencedWrite does not name.",
-                "Add \"" + name + "\" to the @FencedWrite of "
-                        + origin.java().method().map(InterfaceMethod::name).orElse("the method") + ".").keyed("not named", kind);
+                        Rule.UnfencedWrite,
+                        "This " + kind + " writes " + name + ", which the method's @FencedWrite does not name.",
+                        "Add \"" + name + "\" to the @FencedWrite of "
+                                + origin.java()
+                                        .method()
+                                        .map(InterfaceMethod::name)
+                                        .orElse("the method") + ".")
+                .keyed("not named", kind);
     }
 
     public static Diagnostic outsideRepository(String kind, FencedTable table, String repository, Wording wording) {
         return Diagnostic.of(
-                Rule.UnfencedWrite,
-                "This " + kind + " writes " + wording.table(table.name()) + " outside its declared repository, "
-                        + repository + ".",
-                "Call a @FencedWrite method of " + repository + " instead.").keyed("repository", kind);
+                        Rule.UnfencedWrite,
+                        "This " + kind + " writes " + wording.table(table.name()) + " outside its declared repository, "
+                                + repository + ".",
+                        "Call a @FencedWrite method of " + repository + " instead.")
+                .keyed("repository", kind);
     }
 
     public static Diagnostic neverFenced(String kind, FencedTable table, Wording wording) {
@@ -128,10 +139,11 @@ public final class Messages {
                         + wording.column(table.epochColumn()));
         };
         return Diagnostic.of(
-                Rule.UnfencedWrite,
-                kind + " cannot have an epoch predicate, so a stale worker can overwrite " + wording.table(table.name())
-                        + ".",
-                instead.withFullStop(true)).keyed("never fenced", kind);
+                        Rule.UnfencedWrite,
+                        kind + " cannot have an epoch predicate, so a stale worker can overwrite "
+                                + wording.table(table.name()) + ".",
+                        instead.withFullStop(true))
+                .keyed("never fenced", kind);
     }
 
     /**
@@ -148,12 +160,13 @@ public final class Messages {
             Optional<String> epoch,
             Wording wording) {
         return Diagnostic.of(
-                Rule.IndirectWrite,
-                "A trigger or rule" + firesOn.map(name -> " on " + name).orElse("") + " writes " + table.name()
-                        + ", and its " + kind + " is not fenced because " + reason.text() + ".",
-                epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn()
-                                + wording.escaped(" < ") + session)
-                        .orElse("Write " + table.name() + " from the code that holds the claim.")).keyed("trigger", kind, firesOn, reason.key());
+                        Rule.IndirectWrite,
+                        "A trigger or rule" + firesOn.map(name -> " on " + name).orElse("") + " writes " + table.name()
+                                + ", and its " + kind + " is not fenced because " + reason.text() + ".",
+                        epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn()
+                                        + wording.escaped(" < ") + session)
+                                .orElse("Write " + table.name() + " from the code that holds the claim."))
+                .keyed("trigger", kind, firesOn, reason.key());
     }
 
     /**
@@ -162,81 +175,110 @@ public final class Messages {
      */
     public static Diagnostic resetInMapper(FencedTable table, SqlOrigin origin) {
         return Diagnostic.of(
-                Rule.EpochReset,
-                "This UPDATE sets only " + table.name() + "." + table.epochColumn() + " and is not fenced.",
-                "To stamp the row, store " + origin.placeholder() + " and require "
-                        + predicate(table, origin.placeholder(), origin.wording(table.name())) + " outside any "
-                        + dynamicElement(origin.notation())
-                        + ". To reset epochs, set the claim counter too.").keyed("only epoch");
+                        Rule.EpochReset,
+                        "This UPDATE sets only " + table.name() + "." + table.epochColumn() + " and is not fenced.",
+                        "To stamp the row, store " + origin.placeholder() + " and require "
+                                + predicate(table, origin.placeholder(), origin.wording(table.name())) + " outside any "
+                                + dynamicElement(origin.notation())
+                                + ". To reset epochs, set the claim counter too.")
+                .keyed("only epoch");
     }
 
     public static Diagnostic reset(DeclaredTable table) {
         String column = table.epochColumn();
         String other = table instanceof DeclaredTable.Claims ? "the epochs of the fenced rows" : "the claim counter";
         return Diagnostic.of(
-                Rule.EpochReset,
-                table.name() + "." + column + " is reset without " + other
-                        + ", which can reject valid writes or admit stale ones.",
-                "Set both in one transaction, and lower neither. To backfill missing epochs, add WHERE " + column
-                        + " IS NULL.").keyed("reset");
+                        Rule.EpochReset,
+                        table.name() + "." + column + " is reset without " + other
+                                + ", which can reject valid writes or admit stale ones.",
+                        "Set both in one transaction, and lower neither. To backfill missing epochs, add WHERE "
+                                + column + " IS NULL.")
+                .keyed("reset");
     }
 
     public static Diagnostic missingPredicate(String kind, FencedTable table, Reason reason, Wording wording) {
         return Diagnostic.of(
-                Rule.MissingEpochPredicate,
-                "This " + kind + preposition(kind) + wording.table(table.name()) + " is not fenced because " + reason.text() + ".",
-                withPredicate("Add to its condition: ", table, wording).keyed("add predicate")).keyed(kind, reason.key());
+                        Rule.MissingEpochPredicate,
+                        "This " + kind + preposition(kind) + wording.table(table.name()) + " is not fenced because "
+                                + reason.text() + ".",
+                        withPredicate("Add to its condition: ", table, wording).keyed("add predicate"))
+                .keyed(kind, reason.key());
+    }
+
+    /**
+     * The strict comparison refuses the second write of a claim, which a condition with an equal epoch may be meant
+     * for.
+     */
+    public static Diagnostic orSecondWrite(Diagnostic strict, FencedTable table) {
+        if (table.sequenceColumn().isPresent() || strict.advice().kind() == FixKind.ALLOW_WRITE) {
+            return strict;
+        }
+        return strict.withAlternative(
+                "-- If a job writes a row twice, keep the SQL. Declare comparison = EpochComparison.REENTRANT, or the column that numbers its writes as sequenceColumn.");
     }
 
     /** Returns the advice for a write through a view that hides the epoch column. */
     public static Advice throughView(FencedTable table, TableName view) {
-        return Advice.of(
-                "Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn() + ".").keyed("view", view);
+        return Advice.of("Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn()
+                        + ".")
+                .keyed("view", view);
     }
 
     public static Diagnostic notFromClaim(String kind, FencedTable table, Reason reason, SqlOrigin origin) {
         Wording wording = origin.wording(table.name());
         return Diagnostic.of(
-                Rule.EpochNotFromClaim,
-                "The epoch in this " + kind + preposition(kind) + wording.table(table.name())
-                        + " does not come from the claim: " + reason.text() + ".",
-                Advice.of("Bind the claim's token")
-                        .append(
-                                origin instanceof SqlOrigin.Code
-                                        ? Advice.of(" (")
-                                                .append(EPOCH_PARAMETER)
-                                                .append(")")
-                                        : Advice.of(""))
-                        .append(withPredicate(": ", table, wording)).keyed("bind and compare")).keyed(kind, reason.key());
+                        Rule.EpochNotFromClaim,
+                        "The epoch in this " + kind + preposition(kind) + wording.table(table.name())
+                                + " does not come from the claim: " + reason.text() + ".",
+                        Advice.of("Bind the claim's token")
+                                .append(
+                                        origin instanceof SqlOrigin.Code
+                                                ? Advice.of(" (")
+                                                        .append(EPOCH_PARAMETER)
+                                                        .append(")")
+                                                : Advice.of(""))
+                                .append(withPredicate(": ", table, wording))
+                                .keyed("bind and compare"))
+                .keyed(kind, reason.key());
     }
 
     public static Diagnostic boundToOther(String kind, TableName table, String value, Wording wording) {
         // No Java expression starts with a colon: this is a parameter that nothing is bound to.
         if (value.startsWith(":")) {
             return Diagnostic.of(
-                    Rule.EpochNotFromClaim,
-                    "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is " + value
-                            + ", which MyBatis does not bind.",
-                    Advice.of("Write it as #{" + value.substring(1) + "}, or in iBATIS as #" + value.substring(1) + "#.").keyed("respell", value)).keyed("bound", kind, value);
+                            Rule.EpochNotFromClaim,
+                            "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is " + value
+                                    + ", which MyBatis does not bind.",
+                            Advice.of("Write it as #{" + value.substring(1) + "}, or in iBATIS as #"
+                                            + value.substring(1) + "#.")
+                                    .keyed("respell", value))
+                    .keyed("bound", kind, value);
         }
         return Diagnostic.of(
-                Rule.EpochNotFromClaim,
-                "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is bound to " + value
-                        + ", which is not the claim's token.",
-                Advice.of("Bind the claim's token: ").append(EPOCH_PARAMETER).append(".").keyed("bind")).keyed("bound", kind, value);
+                        Rule.EpochNotFromClaim,
+                        "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is bound to " + value
+                                + ", which is not the claim's token.",
+                        Advice.of("Bind the claim's token: ")
+                                .append(EPOCH_PARAMETER)
+                                .append(".")
+                                .keyed("bind"))
+                .keyed("bound", kind, value);
     }
 
     public static Diagnostic notAdvanced(String kind, FencedTable table, Reason reason, Wording wording) {
         return Diagnostic.of(
-                Rule.EpochNotAdvanced,
-                "This " + kind + preposition(kind) + wording.table(table.name()) + " does not store the claim's epoch: "
-                        + reason.text() + ".",
-                kind.equals("UPDATE")
-                        ? Advice.of("Add to its SET list: " + wording.column(table.epochColumn()) + " = ")
-                                .appendEpoch().keyed("store")
-                        : Advice.of("Add " + wording.column(table.epochColumn()) + " to its columns and ")
-                                .appendEpoch()
-                                .append(" to its values").keyed("insert")).keyed(kind, reason.key());
+                        Rule.EpochNotAdvanced,
+                        "This " + kind + preposition(kind) + wording.table(table.name())
+                                + " does not store the claim's epoch: " + reason.text() + ".",
+                        kind.equals("UPDATE")
+                                ? Advice.of("Add to its SET list: " + wording.column(table.epochColumn()) + " = ")
+                                        .appendEpoch()
+                                        .keyed("store")
+                                : Advice.of("Add " + wording.column(table.epochColumn()) + " to its columns and ")
+                                        .appendEpoch()
+                                        .append(" to its values")
+                                        .keyed("insert"))
+                .keyed(kind, reason.key());
     }
 
     public static Diagnostic truncateCascade(TableName truncated, FencedTable table, Wording wording) {
@@ -245,9 +287,10 @@ public final class Messages {
                 ? withPredicate(delete + " WHERE ", table, wording)
                 : Advice.of(delete + " in a fenced transaction");
         return Diagnostic.of(
-                Rule.IndirectWrite,
-                "TRUNCATE " + truncated + " CASCADE also empties " + table.name() + " without a fence.",
-                advice.withFullStop(true)).keyed("cascade", truncated);
+                        Rule.IndirectWrite,
+                        "TRUNCATE " + truncated + " CASCADE also empties " + table.name() + " without a fence.",
+                        advice.withFullStop(true))
+                .keyed("cascade", truncated);
     }
 
     /** Returns the advice for a write in a script or migration, whose caller has no claim. */

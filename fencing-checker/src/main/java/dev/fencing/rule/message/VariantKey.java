@@ -16,6 +16,9 @@ final class VariantKey {
 
     /** Each part has its length in front, so that joined keys cannot be confused. */
     static String of(Object... facts) {
-        return Stream.of(facts).map(String::valueOf).map(fact -> fact.length() + ":" + fact).collect(Collectors.joining());
+        return Stream.of(facts)
+                .map(String::valueOf)
+                .map(fact -> fact.length() + ":" + fact)
+                .collect(Collectors.joining());
     }
 }

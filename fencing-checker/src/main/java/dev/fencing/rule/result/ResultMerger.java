@@ -1,10 +1,8 @@
 package dev.fencing.rule.result;
 
-import java.util.Optional;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -15,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -112,12 +111,20 @@ public final class ResultMerger {
     }
 
     /** Stored fingerprints depend on which variants are merged first, so no text has a part in that. */
-private record Group(Rule rule, String path, int start, int end, Optional<String> table, String variantKey) {
+    private record Group(Rule rule, String path, int start, int end, Optional<String> table, String variantKey) {
 
-static Group of(Finding finding) { return new Group(finding.rule(), finding.path(), finding.start(), finding.end(), finding.table(), finding.variantKey()); }
-}
+        static Group of(Finding finding) {
+            return new Group(
+                    finding.rule(),
+                    finding.path(),
+                    finding.start(),
+                    finding.end(),
+                    finding.table(),
+                    finding.variantKey());
+        }
+    }
 
-private static boolean isInAll(Finding finding, List<CheckResult> results) {
+    private static boolean isInAll(Finding finding, List<CheckResult> results) {
         return results.stream()
                 .allMatch(result -> result.findings().stream()
                         .anyMatch(each -> each.rule() == finding.rule() && each.start() == finding.start()));

@@ -1,11 +1,11 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.ProofFixture;
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Reason;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.script.Statements;
 import dev.fencing.write.Write;
@@ -130,7 +130,8 @@ class FenceProofTest {
         assertThat(ProofFixture.SEQUENCED.verdict("UPDATE inventory SET writer_epoch = :epoch"
                         + " WHERE (writer_epoch, writer_seq) < (:epoch, :step)"))
                 .isEqualTo(new Verdict.NotAdvanced(
-                        Reason.Kind.SEQUENCE_NOT_STORED.saying("it does not store the writer_seq that it compares"), uses(ProofFixture.SEQUENCED, "COMPARED")));
+                        Reason.Kind.SEQUENCE_NOT_STORED.saying("it does not store the writer_seq that it compares"),
+                        uses(ProofFixture.SEQUENCED, "COMPARED")));
     }
 
     @ParameterizedTest

@@ -1,6 +1,8 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.FencedJobMethods;
+import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Frameworks;
@@ -18,6 +20,26 @@ public record JobAdvice(CallGraph graph) {
     static final String WITHOUT_SPRING = "Take a lease with NamedLeases.runIfFree, and do the work inside"
             + " FencingDataSource.runFenced, on connections of that FencingDataSource. @FencedJob does nothing without"
             + " Spring. For examples, see the explain pages 'runtime' and 'quarkus-and-micronaut'.";
+
+    /** The expression that gives a {@code @FencedJob} its epoch. */
+    public static final String CURRENT_EPOCH = "CurrentJob.execution().orElseThrow().token().epoch()";
+
+    private static final String SET_UP =
+            "Your first @FencedJob needs fencing-runtime-core, fencing.runtime.shared-counter=job_epoch, and the lease table from mvn fencing:migration -Dfencing.guardMode=none.";
+
+    /** Returns how a scheduled method or a listener without a claim gets an epoch. */
+    public String takeLease(Member start, boolean isListener) {
+        if (SpringPresence.of(graph).isAbsent(start)) {
+            return "Take a lease with NamedLeases.runIfFree, and pass execution.token().epoch().";
+        }
+        return "Annotate " + PathMessages.name(start) + " with " + (isListener ? forListener(start) : annotation(start))
+                + ", and pass " + CURRENT_EPOCH + "." + changeResult(start) + setUp();
+    }
+
+    /** Returns what a program without a fenced job lacks, on a new line. */
+    String setUp() {
+        return graph.inFilesWith("FencedJob").anyMatch(new FencedJobMethods(graph)::isJob) ? "" : "\n" + SET_UP;
+    }
 
     /** Returns the annotation for the method itself. */
     String annotation(Member member) {

@@ -3,11 +3,14 @@ package dev.fencing.code.checks.advice;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.SpringPresence;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.rule.message.Language;
 import dev.fencing.table.FencedTable;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The fixes for JPA findings. {@code JpaFixesTest} applies each of them and runs it on Hibernate. */
@@ -20,7 +23,13 @@ public final class OrmMessages {
             "Use a native query, such as @Query(nativeQuery = true) or createNativeQuery, with the names of the table and its columns."
                     + " With a JPQL update in a repository, the application fails to start.";
 
-    public static final String KEEP_EPOCH = "Remove the assignment. LockedLoad stores the claim's epoch.";
+    public static final String KEEP_EPOCH =
+            "Remove the assignment. Only a @FencedWrite method or LockedLoad stores the epoch.";
+
+    public static final String USE_LOCKED_LOAD = "Load the entity with LockedLoad in a fenced transaction.";
+
+    public static final String USE_FENCED_WRITE =
+            "Replace it with a @FencedWrite method whose native query is fenced by the claim's epoch.";
 
     private OrmMessages() {}
 
@@ -49,20 +58,27 @@ public final class OrmMessages {
                 : "Remove " + String.join(" and ", modifiers) + " from " + name + ".";
     }
 
-    /** The fix for a change to an immutable entity. With an epoch column, that annotation keeps dirty checking off. */
+    /** The fix for a change to an immutable entity. */
     public static String storeChange(FencedTable table) {
-        return table.hasEpochColumn() ? "Write the change with a native UPDATE instead." : MUTABLE;
+        return table.hasEpochColumn()
+                ? "To let requests edit it, replace @Immutable with @DynamicUpdate, and leave " + table.epochColumn()
+                        + " unmapped or read-only."
+                : MUTABLE;
     }
 
-    public static String useLockedLoad(FencedTable table) {
-        return "Load the entity with LockedLoad in a fenced transaction."
-                + (table.comparison() == FencedTable.Comparison.STRICT ? " " + REENTRANT : "");
+    public static String updateDynamically(Entity entity) {
+        return "Annotate " + entity.in().type().name() + " with @DynamicUpdate.";
     }
 
-    public static String mapEpoch(FencedTable table) {
+    /** The fix for entities that may write their epoch column. */
+    public static String mapEpoch(FencedTable table, List<Entity> entities) {
         return "Map " + table.epochColumn()
-                + " with @Column(insertable = false) and @ColumnTransformer(write = \"GREATEST(" + table.epochColumn()
-                + ", ?)\").";
+                + table.sequenceColumn().map(each -> " and " + each).orElse("")
+                + " with @Column(insertable = false, updatable = false)."
+                + entities.stream()
+                        .filter(each -> each.tracked() && !FencedEntities.updatesDynamically(each))
+                        .map(each -> " " + updateDynamically(each))
+                        .collect(Collectors.joining());
     }
 
     public static String markMethod(FencedTable table) {

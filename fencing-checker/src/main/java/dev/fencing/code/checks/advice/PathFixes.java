@@ -78,8 +78,10 @@ public final class PathFixes {
         if (reach.isCovered() && reach.table().hasEpochColumn()) {
             return route.start() == Start.JOB || route.start().hasClaim()
                     ? "Call a @FencedWrite method instead."
-                    : startJob(route) + " Call a @FencedWrite method instead of the writer, with the token of"
-                            + " FencedTransactions.current().";
+                    : startJob(route) + " Call a @FencedWrite method instead of the writer, in a transaction and with "
+                            + (SpringPresence.of(graph).isAbsent(route.first().member())
+                                    ? "execution.token().epoch()."
+                                    : JobAdvice.CURRENT_EPOCH + "." + jobs.setUp());
         }
         boolean unseen = !seesBuild
                 && !route.foreign()

@@ -11,6 +11,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Explained;
@@ -75,7 +76,8 @@ public final class Trial {
 
     /** Whether an assumption can have a part in a finding of this rule. */
     public static boolean mayExplain(Finding finding) {
-        return OF_PROOFS.contains(finding.rule()) || OF_CALLS.contains(finding.rule());
+        return finding.fixKind() != FixKind.GET_CLAIM
+                && (OF_PROOFS.contains(finding.rule()) || OF_CALLS.contains(finding.rule()));
     }
 
     public Explained explain(Finding finding) {

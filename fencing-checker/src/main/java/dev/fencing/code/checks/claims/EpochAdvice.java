@@ -62,7 +62,9 @@ public final class EpochAdvice {
                 result,
                 finding -> graph.positions(file)
                         .innermost(new Span(finding.start(), finding.start()))
-                        .map(member -> requests.apply(finding, member).orElseGet(() -> apply(finding, member)))
+                        .map(member -> requests.apply(finding, member)
+                                .or(() -> new ClaimlessAdvice(facts, declarations).apply(finding, member))
+                                .orElseGet(() -> apply(finding, member)))
                         .orElse(finding));
     }
 

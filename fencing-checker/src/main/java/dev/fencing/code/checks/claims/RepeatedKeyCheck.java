@@ -6,6 +6,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
+import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.entity.NewRows;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Links;
@@ -247,6 +248,9 @@ public final class RepeatedKeyCheck {
     }
 
     private void checkInsert(Member member, Span at, ClaimTable table, List<Set<String>> key, FileFindings findings) {
+        if (SharedCounters.isUsedFor(table.name(), module)) {
+            protocols.keysOf(table.name()).addSharedCounter();
+        }
         DeletedKeys.Reuse reuse = key.contains(Set.of())
                 ? DeletedKeys.Reuse.NEVER
                 : protocols.keysOf(table.name()).ofInsert(member.in().file().path() + ":" + at.start(), key);

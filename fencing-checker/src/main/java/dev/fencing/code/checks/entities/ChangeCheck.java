@@ -60,7 +60,9 @@ public record ChangeCheck(OrmAnalysis orm, FileFindings findings, OrmWrites reco
                             site.at().span(),
                             table.name(),
                             "Hibernate discards this change, because " + name + " is @Immutable.",
-                            OrmMessages.storeChange(table));
+                            table.hasEpochColumn() && new OrmRules(orm).isOfJob(at)
+                                    ? OrmMessages.USE_FENCED_WRITE
+                                    : OrmMessages.storeChange(table));
                     continue;
                 }
                 boolean epoch = own

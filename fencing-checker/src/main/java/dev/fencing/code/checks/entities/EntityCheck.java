@@ -50,34 +50,41 @@ public record EntityCheck(ProgramIndex module, Declarations declarations) {
     public void type(MethodState body, Known known, boolean flushed) {
         Optional<Entity> entity = Entities.of(module).of(known.type().qualifiedName());
         Optional<FencedTable> table = entity.flatMap(this::withEpoch);
-        if (table.isPresent() && entity.get().tracked() && !flushed) {
-            Span at = known.type().annotations().stream()
-                    .filter(each -> EntityMapping.isEntity(body.qualified(each.type())))
-                    .findFirst()
-                    .map(Annotation::span)
-                    .orElse(known.type().span());
-            EpochMapping mapping = new FencedEntities(module, declarations).epochMapping(entity.get(), table.get());
-            boolean strict = table.get().comparison() == FencedTable.Comparison.STRICT;
-            if (mapping != EpochMapping.SAFE || strict) {
-                String name = table.get().name().toString();
-                body.problems()
-                        .add(new Problem(
-                                Rule.MutableFencedEntity,
-                                at,
-                                Optional.of(name),
-                                mapping == EpochMapping.WRITABLE
-                                        ? known.type().name() + " maps the epoch column of " + name
-                                                + " as writable, so saving it can restore an old epoch."
-                                        : "Dirty checking writes "
-                                                + known.type().name() + " to the fenced table " + name
-                                                + " without an epoch predicate.",
-                                Optional.of(
-                                        mapping == EpochMapping.SAFE
-                                                ? OrmMessages.REENTRANT
-                                                : OrmMessages.mapEpoch(table.get())
-                                                        + (strict ? " " + OrmMessages.REENTRANT : ""))));
-            }
+        if (table.isEmpty() || !entity.get().tracked() || flushed) {
+            return;
         }
+        FencedEntities entities = new FencedEntities(module, declarations);
+        boolean writesEpoch = entities.epochMapping(entity.get(), table.get()) == EpochMapping.WRITABLE;
+        boolean isDynamic = FencedEntities.updatesDynamically(entity.get());
+        // A request then writes only what it has changed, and a job's change is reported where it is made.
+        if ((isDynamic && !writesEpoch) || entities.isForLockedLoad(entity.get(), table.get())) {
+            return;
+        }
+        String name = table.get().name().toString();
+        String message = writesEpoch
+                ? known.type().name() + " maps the epoch column of " + name
+                        + " as writable, so saving it can restore an old epoch."
+                : "Hibernate writes every column of a changed " + known.type().name()
+                        + ", so an edit can undo what a job has written to " + name + ".";
+        String fix = writesEpoch
+                ? OrmMessages.mapEpoch(table.get(), List.of(entity.get()))
+                : OrmMessages.updateDynamically(entity.get());
+        body.problems()
+                .add(new Problem(
+                        Rule.MutableFencedEntity,
+                        annotationOf(known, module),
+                        Optional.of(name),
+                        message,
+                        Optional.of(fix)));
+    }
+
+    /** Returns where a finding about a whole entity is reported. */
+    static Span annotationOf(Known entity, ProgramIndex module) {
+        return entity.type().annotations().stream()
+                .filter(each -> EntityMapping.isEntity(module.qualified(each.type(), entity)))
+                .findFirst()
+                .map(Annotation::span)
+                .orElse(entity.type().span());
     }
 
     /** Reports a cascade to a table with an epoch column. Other cascades are checked where the parent is written. */

@@ -54,13 +54,11 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
                     .filter(entity -> entities.fenced(entity.rows()).contains(table))
                     .toList();
             if (byJob && (!locked || table.comparison() == FencedTable.Comparison.STRICT)) {
-                return Optional.of(new Fault(
-                        "without checking the row's epoch",
-                        locked ? OrmMessages.REENTRANT : fixUnlocked(write, table, mapped)));
+                return Optional.of(new Fault("without checking the row's epoch", fixFor(write, table, mapped, locked)));
             } else if (mapped.isEmpty()
                     || mapped.stream()
                             .anyMatch(entity -> entities.epochMapping(entity, table) == EpochMapping.WRITABLE)) {
-                return Optional.of(new Fault("and may write back an old epoch", OrmMessages.mapEpoch(table)));
+                return Optional.of(new Fault("and may write back an old epoch", OrmMessages.mapEpoch(table, mapped)));
             } else if (byJob && !mayUseEpoch(write)) {
                 return ofInsert(write, table);
             }
@@ -68,22 +66,32 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
         return byJob ? forbidden(write.member(), table) : Optional.empty();
     }
 
-    /** Chooses the fix for the write of a row that was not locked, by who runs it and how the entity is mapped. */
-    private String fixUnlocked(Mention write, FencedTable table, List<Entity> mapped) {
+    /** Chooses the fix for a write that checks no epoch, by who runs it and how the entity is mapped. */
+    private String fixFor(Mention write, FencedTable table, List<Entity> mapped, boolean locked) {
         Member member = write.member();
         Set<Context> callers = orm.scopes().at(member, write.at());
-        boolean byJob = roles.isJob(member)
-                || callers.stream()
-                        .anyMatch(each -> each.isFenced() || each.start().isBackground());
+        boolean byJob = isOfJob(write);
         String writer = new WriterAdvice(orm.graph(), PathMessages.language(member)).inPlace(member, table);
         if (!byJob && !callers.isEmpty() && callers.stream().allMatch(each -> each.start() == Start.REQUEST)) {
             return Initiators.ONLY_REQUESTS + Names.capitalize(writer) + ".";
         }
         // Hibernate would discard the changes to an immutable entity, however it was loaded.
-        String ofJob = mapped.stream().anyMatch(Entity::tracked)
-                ? OrmMessages.useLockedLoad(table)
-                : "Replace it with a @FencedWrite method whose native query is fenced by the claim's epoch.";
+        boolean mapsEpoch = mapped.stream()
+                .anyMatch(each -> each.tracked() && entities.epochMapping(each, table) == EpochMapping.SAFE);
+        String ofJob = OrmMessages.USE_FENCED_WRITE;
+        if (mapsEpoch && locked) {
+            ofJob = OrmMessages.REENTRANT;
+        } else if (mapsEpoch && table.comparison() == FencedTable.Comparison.REENTRANT) {
+            ofJob = OrmMessages.USE_LOCKED_LOAD;
+        }
         return byJob ? ofJob : ofJob + " If no job runs this code, " + writer + " instead.";
+    }
+
+    /** Whether a job is known to run a write. */
+    boolean isOfJob(Mention write) {
+        return roles.isJob(write.member())
+                || orm.scopes().at(write.member(), write.at()).stream()
+                        .anyMatch(each -> each.isFenced() || each.start().isBackground());
     }
 
     /** Whether the callers of a write tell its entity, and nothing about its own method affects the rules. */
@@ -133,7 +141,7 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
     }
 
     /** Whether the code is in a non-job writer for the table, or in a private method that only such writers call. */
-    private boolean isNonJob(Mention write, FencedTable table) {
+    boolean isNonJob(Mention write, FencedTable table) {
         Member member = write.member();
         if (member.method().isPrivate()) {
             if (orm.scopes().isReachedWithoutWriter(member, write.at())) {

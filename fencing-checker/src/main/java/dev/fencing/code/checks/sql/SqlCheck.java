@@ -145,7 +145,7 @@ public record SqlCheck(
                                 body);
             }
             if (use.is(SqlUse.Trait.RUN_BY_PROVIDER) && finding.rule() != Rule.UnfencedInsert) {
-                placed = ofProvider(placed);
+                placed = ofProvider(placed, replacesDelete(body, use));
             }
             if (use.is(SqlUse.Trait.UNKNOWN_COLUMNS) && finding.rule() == Rule.EpochNotAdvanced) {
                 placed = unread(placed);
@@ -312,9 +312,26 @@ public record SqlCheck(
         return finding.saying(finding.message(), said);
     }
 
-    /** The provider chooses the connection, so the advice to use that of a fenced transaction cannot be followed. */
-    private Finding ofProvider(Finding finding) {
+    /** Whether SQL is that of an entity's {@code @SQLDelete}. On a collection, it would run without any call. */
+    static boolean replacesDelete(MethodState body, SqlUse use) {
+        return use.is(SqlUse.Trait.RUN_BY_PROVIDER)
+                && body.place().in().type().annotations().stream()
+                        .anyMatch(each -> each.is("SQLDelete") && each.span().contains(use.at()));
+    }
+
+    /** The provider chooses the connection and binds the parameters, so the usual advice cannot be followed. */
+    private Finding ofProvider(Finding finding, boolean replacesDelete) {
         Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
+        if (table.filter(FencedTable::hasEpochColumn).isPresent() && finding.rule() != Rule.UnparsableSql) {
+            return finding.as(Rule.UnfencedWrite)
+                    .saying(
+                            finding.message(),
+                            replacesDelete
+                                    ? "Let it write only the entity's own table, and leave out "
+                                            + table.get().epochColumn()
+                                            + ". A @NonJobWriter may then delete the entity."
+                                    : "Hibernate cannot bind the claim's epoch, so remove this statement from the mapping. Give the entity @DynamicUpdate, and let jobs write through a @FencedWrite method.");
+        }
         return finding.rule() == Rule.UnfencedWrite
                         && table.filter(each -> !each.hasEpochColumn()).isPresent()
                 ? finding.advising(

@@ -17,6 +17,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.proof.fence.KeptEpoch;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
@@ -26,7 +27,10 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
 import dev.fencing.text.Alternative;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +45,13 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
             MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
         JobStatements statements = new JobStatements(orm.declarations());
         CheckResult alone = sql.of(body, use, text, notation, knownTableOnly);
+        if (SqlCheck.replacesDelete(body, use)
+                && !alone.isAccepted()
+                && alone.sites().stream().allMatch(site -> isOwnTable(body, Names.table(site.table())))
+                && keepsOwnEpochs(body, text)) {
+            // It runs only where code deletes the entity, and that call is judged by who makes it.
+            return CheckResult.empty();
+        }
         if (use.is(SqlUse.Trait.CHECKED_ELSEWHERE) && orm.hasTransactionFence() && isNamedQuery(use)) {
             statements
                     .fenced(sql.inJob().check(body, use, text.atUse(), notation, Bindings.unknown()))
@@ -56,7 +67,9 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
         List<WriteSite> fenced = statements.fenced(inJob);
         if (use.is(SqlUse.Trait.RUN_BY_PROVIDER)) {
             // It replaces a statement that the provider would generate, and the callers of that one are checked.
-            return fenced.stream().allMatch(site -> isOwnTable(body, site)) ? statements.without(inJob, fenced) : alone;
+            return fenced.stream().allMatch(site -> isOwnTable(body, Names.table(site.table())))
+                    ? statements.without(inJob, fenced)
+                    : alone;
         } else if (writes.at(use.at()).isEmpty()) {
             // A named query is a write where it is prepared.
             return use.is(SqlUse.Trait.BOUND_ELSEWHERE) ? statements.without(inJob, fenced) : alone;
@@ -158,10 +171,25 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
                 .isPresent();
     }
 
-    private boolean isOwnTable(MethodState body, WriteSite site) {
+    /** Whether SQL writes only the entity's own tables, which have an epoch column, and leaves that as it is. */
+    private boolean keepsOwnEpochs(MethodState body, Alternative text) {
+        List<Write> all = body.module().sql().parse(text.atUse()).writes();
+        for (Write write : all) {
+            Optional<FencedTable> table =
+                    Target.tableOf(write).flatMap(orm.declarations()::fenced).filter(FencedTable::hasEpochColumn);
+            if (table.isEmpty()
+                    || !isOwnTable(body, table.get().name())
+                    || !(write instanceof Write.UpdateOrDelete change && KeptEpoch.holds(change, table.get()))) {
+                return false;
+            }
+        }
+        return !all.isEmpty() && !text.atUse().hasHoles();
+    }
+
+    private boolean isOwnTable(MethodState body, TableName table) {
         return Entities.of(body.module()).of(body.place().className()).stream()
                 .flatMap(entity -> entity.tables().stream())
-                .anyMatch(Names.table(site.table())::matches);
+                .anyMatch(table::matches);
     }
 
     private Optional<FencedTable> table(WriteSite site) {

@@ -68,6 +68,11 @@ public final class EntityTables {
         return own.doubtful(type);
     }
 
+    /** Returns the declared tables of a class, if none is its own and nothing explains them. */
+    public List<TableName> misnamed(Known type) {
+        return own.misnamed(type);
+    }
+
     /** The same as {@link #rows}, without the names that only a declaration gives. */
     List<TableName> mappedRows(Known entity) {
         List<TableName> tables = NamingStrategies.of(module).appliedTo(asMapped(entity));

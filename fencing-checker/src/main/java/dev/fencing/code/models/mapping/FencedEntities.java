@@ -361,6 +361,19 @@ public final class FencedEntities {
         return !safe || hidden ? EpochMapping.WRITABLE : mapped.isEmpty() ? EpochMapping.ABSENT : EpochMapping.SAFE;
     }
 
+    /** Whether Hibernate writes only the changed columns. A subclass does not inherit that in every version. */
+    public static boolean updatesDynamically(Entity entity) {
+        return entity.in().type().annotations().stream()
+                .anyMatch(each ->
+                        each.is("DynamicUpdate") && List.of("true").containsAll(Attribute.constants(each, "value")));
+    }
+
+    /** Whether an entity has the mapping that {@code LockedLoad} is meant for, with which jobs may change it. */
+    public boolean isForLockedLoad(Entity entity, FencedTable table) {
+        return table.comparison() == FencedTable.Comparison.REENTRANT
+                && epochMapping(entity, table) == EpochMapping.SAFE;
+    }
+
     /** Whether Spring Data inserts a new object, rather than merging it into the row with its id. */
     public boolean isInsertedWhenNew(Entity entity) {
         return nullVersion(entity).isPresent()

@@ -65,6 +65,19 @@ final class OwnTables {
         return declaredBy(type).isPresent() ? List.of() : candidates(type);
     }
 
+    /** Returns the declared tables of a class, if none is its own and nothing explains them. */
+    List<TableName> misnamed(Known type) {
+        if (hasCreatedTable(type)) {
+            // The migrations rule out a naming strategy. A second table that they create may be meant.
+            return unmapped(type).stream()
+                    .filter(each -> !isCreated.test(each.name()))
+                    .toList();
+        }
+        List<TableName> doubtful = doubtful(type);
+        boolean mayHavePrefix = doubtful.stream().anyMatch(each -> each.name().endsWith(mappedName(type)));
+        return mayHavePrefix ? List.of() : doubtful;
+    }
+
     /** A naming strategy derives the name from the mapped one. For any other name, only the migrations can tell. */
     Optional<TableName> declaredBy(Known type) {
         List<TableName> candidates = candidates(type);
@@ -93,6 +106,15 @@ final class OwnTables {
 
     /** Returns the declared tables that no mapping explains, unless the table of the class is known to be another. */
     private List<TableName> candidates(Known type) {
+        List<TableName> unmapped = unmapped(type);
+        return unmapped.isEmpty() || hasCreatedTable(type) ? List.of() : unmapped;
+    }
+
+    private boolean hasCreatedTable(Known type) {
+        return names(tables.mappedRows(type)).stream().anyMatch(isCreated);
+    }
+
+    private List<TableName> unmapped(Known type) {
         List<Optional<TableName>> declared = mappings.declarations(type.type().annotations(), type)
                 .map(each -> mappings.text(each, "value", type).flatMap(TableName::parse))
                 .toList();
@@ -101,7 +123,7 @@ final class OwnTables {
         }
         List<TableName> named = declared.stream().flatMap(Optional::stream).toList();
         Set<String> rows = names(tables.mappedRows(type));
-        if (!Collections.disjoint(names(named), rows) || rows.stream().anyMatch(isCreated)) {
+        if (!Collections.disjoint(names(named), rows)) {
             return List.of();
         }
         Set<String> collections = names(tables.collections(type));

@@ -1,0 +1,87 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.MethodWrites;
+import dev.fencing.code.declarations.MappedTables;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.View;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Write;
+import java.util.List;
+import java.util.Set;
+
+/** Reports the annotations that look like protection, but give none. */
+record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWrites writes) {
+
+    void check(SourceFile file, List<MethodState> bodies, FileFindings findings) {
+        for (MethodState body : bodies) {
+            body.place()
+                    .method()
+                    .flatMap(method -> body.names().ours(method.annotations(), "ClaimStatement"))
+                    .ifPresent(claim -> new Budget().attempt(() -> checkClaim(body, claim, findings)));
+        }
+        // Only the migrations and the other modules show whether a naming strategy explains the difference.
+        if (View.of(module) == View.WHOLE_BUILD) {
+            for (Known type : Known.in(file)) {
+                MappedTables.mistakeOf(module, type)
+                        .ifPresent(mistake -> findings.put(
+                                new Problem(Rule.IneffectiveDeclaration, mistake.at(), mistake.message(), mistake.fix())
+                                        .in(file)));
+            }
+        }
+    }
+
+    /** The result of a claim method is trusted as an epoch, but its SQL is judged only on a declared claim table. */
+    private void checkClaim(MethodState body, Annotation claim, FileFindings findings) {
+        boolean isExternal =
+                !module.string(claim, "externalArbiter", body.place().in()).isBlank();
+        boolean isRejected = findings.withAllowed()
+                .anyMatch(each -> each.rule() == Rule.UnfencedClaim
+                        && each.start() == claim.span().start());
+        if (isExternal || isRejected) {
+            return;
+        }
+        Callee method = module.methods().callee(body.place().member().orElseThrow());
+        Set<Callee> reached = writes.reachedFrom(method);
+        // Another claim method gets its own finding, and the runtime's claims need no declaration.
+        boolean delegates = reached.stream().anyMatch(each -> each.claims() && !each.equals(method))
+                || reached.stream()
+                        .flatMap(each -> writes.summaries().bodies(each).stream())
+                        .flatMap(each -> each.calls().values().stream())
+                        .anyMatch(site -> FencingRuntime.ARBITERS.contains(site.owner()));
+        List<MethodWrites.Found> found = reached.stream()
+                .flatMap(writes::in)
+                .filter(each -> !(each.write() instanceof Write.Delete))
+                .toList();
+        if (delegates || found.isEmpty() || found.stream().anyMatch(this::mayWriteClaimTable)) {
+            return;
+        }
+        // An entity's first name is that of its class, and its last that of Boot's naming strategy.
+        List<TableName> names = found.get(0).tables();
+        String table = names.get(names.size() - 1).toString();
+        findings.put(new Problem(
+                        Rule.IneffectiveDeclaration,
+                        claim.span(),
+                        "This @ClaimStatement writes " + table
+                                + ", which no @ClaimTable declares, so nothing checks that it raises the epoch.",
+                        "Declare @ClaimTable(\"" + table
+                                + "\"), with the names of its columns. If a lock service or stored routine issues the epoch, use @ClaimStatement(externalArbiter = \"…\").")
+                .in(body.file()));
+    }
+
+    private boolean mayWriteClaimTable(MethodWrites.Found write) {
+        return write.tables().isEmpty()
+                || write.tables().stream()
+                        .anyMatch(each -> declarations.claim(each).isPresent());
+    }
+}

@@ -1,0 +1,187 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.JobAdvice;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.execution.FencedJobMethods;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.library.Deliveries;
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Replaces the advice to pass or mark an epoch in code that has no claim. Marking a Kafka offset as
+ * {@code @FencingEpoch} would pass the check, and the stored number would then lock real jobs out of the row.
+ */
+final class ClaimlessAdvice {
+
+    private static final Set<Rule> OF_STATEMENTS =
+            Set.of(Rule.UnfencedWrite, Rule.MissingEpochPredicate, Rule.EpochNotAdvanced);
+
+    private final WorkerFacts facts;
+    private final CallGraph graph;
+    private final TransactionModel model;
+    private final Declarations declarations;
+
+    ClaimlessAdvice(WorkerFacts facts, Declarations declarations) {
+        this.facts = facts;
+        this.graph = facts.graph();
+        this.model = facts.transactions();
+        this.declarations = declarations;
+    }
+
+    /** Returns a finding in a member with that advice, if it applies. */
+    Optional<Finding> apply(Finding finding, Member member) {
+        Optional<FencedTable> table = finding.table()
+                .flatMap(name -> declarations.fenced(Names.table(name)))
+                .filter(FencedTable::hasEpochColumn);
+        if (table.isPresent()
+                && OF_STATEMENTS.contains(finding.rule())
+                && finding.paths().isEmpty()
+                && isOfMigration(member)) {
+            return Optional.of(finding.saying(finding.message(), forMigration(member, table.get()))
+                    .fixedBy(FixKind.ALLOW_WRITE));
+        }
+        boolean isOfPredicate = finding.table().isEmpty()
+                ? declarations.fenced().stream().anyMatch(FencedTable::hasEpochColumn)
+                : table.isPresent();
+        if (!isOfPredicate || finding.fixKind() != FixKind.TAKE_EPOCH) {
+            return Optional.empty();
+        }
+        if (finding.rule() == Rule.EpochNotFromClaim) {
+            return sourceOfEpoch(finding, member)
+                    .map(fix -> finding.saying(finding.message(), fix).fixedBy(FixKind.GET_CLAIM));
+        } else if (finding.rule() == Rule.UnfencedWrite
+                && table.isPresent()
+                && !facts.comparedIn(member).isEmpty()) {
+            return sourceOfEpoch(finding, member)
+                    .map(fix -> finding.saying(
+                                    finding.message(), finding.remedy().orElse("") + "\n" + fix)
+                            .fixedBy(FixKind.GET_CLAIM));
+        }
+        return Optional.empty();
+    }
+
+    private boolean isOfMigration(Member member) {
+        return graph.module().hasSupertype(member.className(), LibraryTypes::isMigration);
+    }
+
+    private static String forMigration(Member member, FencedTable table) {
+        return "A migration has no fencing token. Stop the workers that write " + table.name()
+                + " while it runs, and annotate " + member.in().type().name() + " with @UnfencedWriteAllowed(tables = "
+                + PathMessages.language(member).array("\"" + table.name() + "\"") + ", reason = \"…\").";
+    }
+
+    private Optional<String> sourceOfEpoch(Finding finding, Member member) {
+        Set<Member> callers = model.links().above(Stream.of(member));
+        JobCode jobs = JobCode.of(graph.module());
+        FencedJobMethods fenced = new FencedJobMethods(graph);
+        List<Mention> origins = origins(facts.valuesAt(finding, member));
+        if (fenced.isJob(member)
+                || (callers.stream().anyMatch(fenced::isJob) && origins.stream().anyMatch(this::isPosition))) {
+            return Optional.of("Pass the epoch of the job's lease: " + JobAdvice.CURRENT_EPOCH + ".");
+        }
+        Set<Member> reached = Worklist.closure(List.copyOf(callers), model::callees);
+        boolean hasClaim =
+                reached.stream().anyMatch(model::claims) || callers.stream().anyMatch(fenced::isJob);
+        if (hasClaim) {
+            return Optional.empty();
+        }
+        Optional<Member> unmarked = declarations.claims().isEmpty()
+                ? Optional.empty()
+                : reached.stream().filter(this::runsClaim).findFirst();
+        if (unmarked.isPresent()) {
+            return Optional.of((callers.contains(unmarked.get())
+                            ? "Move the claim into a method"
+                            : "Annotate " + PathMessages.name(unmarked.get()))
+                    + " with @ClaimStatement, and pass the epoch that it returns."
+                    + facts.marks(facts.valuesAt(finding, member))
+                            .map(marks -> " Also " + marks)
+                            .orElse(""));
+        }
+        // Other code may claim the job, and hand its epoch over in a message or a queue.
+        boolean mayBeHandedOver = graph.module().hasClaims() && origins.stream().noneMatch(this::isPosition);
+        List<Member> starts = callers.stream()
+                .filter(each -> jobs.calledAs(each)
+                        .filter(Set.of(JobCode.Kind.LISTENER, JobCode.Kind.SCHEDULED)::contains)
+                        .isPresent())
+                .toList();
+        if (mayBeHandedOver || starts.isEmpty() || callers.stream().anyMatch(this::usesRuntime)) {
+            return Optional.empty();
+        }
+        Member start = starts.get(0);
+        boolean mayBeOwnClaim = origins.stream()
+                .anyMatch(each -> each.at() instanceof Expression.Call call
+                        && !graph.body(each.member()).targetsWithBody(call).isEmpty());
+        return Optional.of("This job has no claim. "
+                + new JobAdvice(graph).takeLease(start, jobs.calledAs(start).orElseThrow() == JobCode.Kind.LISTENER)
+                + (mayBeOwnClaim
+                        ? "\nIf your own SQL claims the job, declare its @ClaimTable and mark its method with @ClaimStatement instead."
+                        : ""));
+    }
+
+    private boolean usesRuntime(Member member) {
+        TypedBody body = graph.body(member);
+        return new Roles(graph.module()).takesEpoch(member)
+                || body.syntax().calls().stream()
+                        .anyMatch(call -> body.owner(call).startsWith("dev.fencing.runtime."));
+    }
+
+    private boolean runsClaim(Member member) {
+        return model.statementsIn(member).stream()
+                .anyMatch(role ->
+                        role.rowWrite().filter(StatementRole.RowWrite::grants).isPresent());
+    }
+
+    /** Returns what some values are made of, in their method and in its callers. */
+    private List<Mention> origins(List<EpochOperands.Operand> values) {
+        List<Mention> first = values.stream()
+                .flatMap(each -> each instanceof EpochOperands.InBody value
+                        ? Stream.of(value.at())
+                        : each instanceof EpochOperands.OfMethod parameter
+                                ? graph.arguments(parameter.method(), parameter.position())
+                                : Stream.empty())
+                .toList();
+        return List.copyOf(Worklist.closure(
+                first,
+                value -> graph.parameter(value) >= 0
+                        ? graph.arguments(value.member(), graph.parameter(value))
+                        : graph.body(value.member())
+                                .syntax()
+                                .ingredients(value.at())
+                                .map(each -> new Mention(value.member(), each))));
+    }
+
+    private boolean isPosition(Mention value) {
+        if (value.at() instanceof Expression.Call call) {
+            return Deliveries.isPosition(call.name())
+                    && !graph.isApplication(graph.body(value.member()).owner(call));
+        }
+        int parameter = graph.parameter(value);
+        return parameter >= 0
+                && value.member().method().parameters().get(parameter).annotations().stream()
+                        .flatMap(header -> header.values().values().stream())
+                        .anyMatch(name -> Deliveries.isPosition(
+                                name instanceof Expression.Text text
+                                        ? text.text().text()
+                                        : Trees.nameOf(name)));
+    }
+}

@@ -1,0 +1,234 @@
+package dev.fencing.code.checks.entities;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.OrmMessages;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.MethodWrites;
+import dev.fencing.code.entity.AlwaysDirty;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.EntityChanges;
+import dev.fencing.code.entity.NewRows;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.SavingCalls;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.FencedTable;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warns of the ways in which Hibernate loses a change to a fenced entity without an error.
+ *
+ * <pre>{@code
+ * bins.save(edited);                    // @Immutable: the edit is dropped
+ * bins.findById(id).get().label = text; // no @DynamicUpdate: the level that a job has just stored is overwritten
+ * }</pre>
+ */
+public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings findings) {
+
+    public void check(SourceFile file, List<MethodState> bodies) {
+        if (!orm.isNeeded() || orm.entities().all().isEmpty()) {
+            return;
+        }
+        for (Entity entity : orm.entities().all()) {
+            for (FencedTable table : orm.entities().fenced(entity.rows())) {
+                if (!entity.tracked()) {
+                    saving(bodies).forEach(member -> checkMerges(member, entity, table));
+                } else if (table.hasEpochColumn()) {
+                    checkMutable(file, entity, table);
+                }
+            }
+        }
+    }
+
+    /** {@link EntityCheck} reports the mappings that are neither dynamic nor meant for a locked load. */
+    private void checkMutable(SourceFile file, Entity entity, FencedTable table) {
+        boolean isDynamic = FencedEntities.updatesDynamically(entity);
+        boolean isForLockedLoad = orm.entities().isForLockedLoad(entity, table);
+        if (isForLockedLoad && !isDynamic) {
+            orm.graph().members(file).forEach(member -> checkEdits(member, entity, table));
+        } else if (isDynamic && !isForLockedLoad && entity.in().file().path().equals(file.path())) {
+            checkLoads(entity, table);
+        }
+    }
+
+    private static Stream<Member> saving(List<MethodState> bodies) {
+        return bodies.stream()
+                .filter(body ->
+                        body.uses().stream().anyMatch(use -> use.generated().isPresent()))
+                .flatMap(body -> body.place().member().stream())
+                .distinct();
+    }
+
+    private void checkMerges(Member member, Entity entity, FencedTable table) {
+        // ChangeCheck reports a change that it sees, and the same fix mends the save.
+        if (!changes(member, entity).isEmpty()) {
+            return;
+        }
+        for (Expression.Call save : merges(member, entity)) {
+            // Any other save of such a table is an error.
+            if (!table.hasEpochColumn() || new OrmRules(orm).isNonJob(new Mention(member, save), table)) {
+                findings.add(
+                        member,
+                        Rule.MutableFencedEntity,
+                        save.span(),
+                        table.name(),
+                        "If this row exists, Hibernate discards the save, because "
+                                + entity.in().type().name() + " is @Immutable.",
+                        OrmMessages.storeChange(table)
+                                + " If this code only creates rows, use EntityManager.persist instead.");
+            }
+        }
+    }
+
+    /** Reports only the first edit of a method, because one annotation mends them all. */
+    private void checkEdits(Member member, Entity entity, FencedTable table) {
+        TypedBody body = orm.graph().body(member);
+        Stream<Expression> changes = changes(member, entity).stream()
+                .filter(site -> mayBeOutdated(site.origin()))
+                .map(EntityChanges.Site::at);
+        Stream<Expression.Call> saves = merges(member, entity).stream()
+                .filter(save -> orm.origins().saved(body, save).stream().anyMatch(LostEditCheck::mayBeOutdated));
+        Optional<Expression> edit = Stream.<Expression>concat(changes, saves)
+                .filter(at -> new OrmRules(orm).isNonJob(new Mention(member, at), table))
+                .findFirst();
+        List<String> undone = edit.isEmpty() ? List.of() : undoneBySave(entity, table);
+        if (!undone.isEmpty()) {
+            findings.add(
+                    member,
+                    Rule.MutableFencedEntity,
+                    edit.orElseThrow().span(),
+                    table.name(),
+                    "This edit writes every column of " + entity.in().type().name()
+                            + ", so it can undo what a job has written to " + String.join(", ", undone) + ".",
+                    OrmMessages.updateDynamically(entity));
+        }
+    }
+
+    /** No job can write a row between a locking read and the commit. */
+    private static boolean mayBeOutdated(Change.Origin origin) {
+        return !OrmRules.isLocked(origin) && origin.source() != Change.Source.ROW_LOCKED;
+    }
+
+    /** A job that only loads such an entity has no change that could be reported. */
+    private void checkLoads(Entity entity, FencedTable table) {
+        Known in = entity.in();
+        new AlwaysDirty(orm)
+                .of(entity)
+                .ifPresent(why -> findings.add(
+                        findings.allowances(in.type().annotations(), in),
+                        new Problem(
+                                        Rule.MutableFencedEntity,
+                                        EntityCheck.annotationOf(in, module()),
+                                        Optional.of(table.name().toString()),
+                                        "A job that only loads " + in.type().name() + " writes " + table.name()
+                                                + " without an epoch predicate, because " + why + ".",
+                                        Optional.of(
+                                                "Give each converted value an equals method, and change no column in a @PostLoad callback."))
+                                .in(in.file())));
+    }
+
+    private List<EntityChanges.Site> changes(Member member, Entity entity) {
+        return orm.changesIn(member).stream()
+                .filter(site -> orm.changes().affected(site.origin().change()).contains(entity))
+                .toList();
+    }
+
+    /** Returns the calls of a member that may save an object into an existing row. */
+    private List<Expression.Call> merges(Member member, Entity entity) {
+        TypedBody body = orm.graph().body(member);
+        return body.syntax().expressions().stream()
+                .filter(each -> each instanceof Expression.Call || each instanceof Expression.Reference)
+                .map(body.syntax()::asCall)
+                .filter(call -> ManagedEntities.insertsOrUpdates(call.name()) && SavingCalls.saves(body, call))
+                .filter(call -> orm.entities().of(orm.savedType(body, call)).contains(entity))
+                .filter(call -> !NewRows.areSavedBy(orm, member, call, entity) || isGivenWithKey(body, call))
+                .toList();
+    }
+
+    /** An object from a request may have the key of a row, even if keys are generated. */
+    private boolean isGivenWithKey(TypedBody body, Expression.Call save) {
+        return orm.graph().callers(body.member()).isEmpty()
+                && orm.origins().saved(body, save).stream()
+                        .anyMatch(origin -> origin.source() == Change.Source.PARAMETER);
+    }
+
+    /** Returns the attributes that both a job and Hibernate's update write. */
+    private List<String> undoneBySave(Entity entity, FencedTable table) {
+        Set<String> assigned = Budget.separately(() -> assignedByJobs(table)).orElse(Set.of());
+        List<Attribute> written = new ArrayList<>(orm.entities().attributes(entity).stream()
+                .filter(each -> Stream.of(each.name(), Entities.of(module()).column(each.owner(), each.name()))
+                        .anyMatch(name -> assigned.contains(name.toLowerCase(Locale.ROOT))))
+                .toList());
+        // If the job raises the version, the request fails instead. Hibernate raises it for a locked load.
+        Optional<Attribute> version = orm.entities().version(entity);
+        if (version.isEmpty()) {
+            orm.users().stream()
+                    .flatMap(member -> changes(member, entity).stream())
+                    .map(EntityChanges.Site::origin)
+                    .filter(origin -> origin.source() == Change.Source.LOCKED)
+                    .forEach(origin -> origin.change().attribute().ifPresent(written::add));
+        } else if (written.contains(version.get())) {
+            return List.of();
+        }
+        return written.stream()
+                .filter(each ->
+                        !each.has("updatable", "false") && !orm.entities().isEpoch(each, table))
+                .map(Attribute::name)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the columns, and for JPQL the attributes, that the fenced writes of a table assign. */
+    private Set<String> assignedByJobs(FencedTable table) {
+        return orm.graph()
+                .inFilesWith("FencedWrite")
+                .filter(member -> new Roles(module()).fencedWrite(member).isPresent())
+                .flatMap(member -> writes.reachedFrom(module().methods().callee(member)).stream())
+                .distinct()
+                .flatMap(writes::in)
+                .filter(found -> orm.entities().fenced(found.tables()).contains(table))
+                .flatMap(found -> assignments(found.write()).stream())
+                .map(each -> each.column().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<Assignment> assignments(Write write) {
+        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {
+            return upsert.assignments();
+        } else if (write instanceof Write.Merge merge) {
+            return merge.branches().stream()
+                    .flatMap(each -> each instanceof Write.Branch.Updates updates
+                            ? updates.assignments().stream()
+                            : Stream.empty())
+                    .toList();
+        }
+        return write instanceof Write.Update update ? update.assignments() : List.of();
+    }
+
+    private ProgramIndex module() {
+        return orm.graph().module();
+    }
+}
