@@ -8,7 +8,7 @@ import jakarta.persistence.PreUpdate
 import org.hibernate.annotations.Immutable
 import org.hibernate.annotations.SQLDelete
 
-// expect: UnfencedWrite
+// expect: none
 @Entity
 @Immutable
 @FencedTable

@@ -74,8 +74,9 @@ final class OwnTables {
                     .toList();
         }
         List<TableName> doubtful = doubtful(type);
-        boolean mayHavePrefix = doubtful.stream().anyMatch(each -> each.name().endsWith(mappedName(type)));
-        return mayHavePrefix ? List.of() : doubtful;
+        String own = mappedName(type);
+boolean mayHaveAffix = doubtful.stream().anyMatch(each -> each.name().endsWith(own) || each.name().startsWith(own + "_"));
+return mayHaveAffix ? List.of() : doubtful;
     }
 
     /** A naming strategy derives the name from the mapped one. For any other name, only the migrations can tell. */
