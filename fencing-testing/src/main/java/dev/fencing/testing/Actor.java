@@ -3,10 +3,10 @@ package dev.fencing.testing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,8 +28,10 @@ final class Actor implements Executor {
     final List<Step> steps = new ArrayList<>();
     final List<Commit> commits = new ArrayList<>();
 
-    /** Each session that it has used, with the steps of its open transaction. */
-    final Map<Session, List<Step>> sessions = new LinkedHashMap<>();
+    final Set<Session> sessions = new LinkedHashSet<>();
+
+    /** Its committed writes that have reported rows, and yet have changed no value. */
+    final List<Step> invisible = new ArrayList<>();
 
     int callsInFlight;
 
@@ -51,6 +53,10 @@ final class Actor implements Executor {
 
     static Optional<Actor> current() {
         return Optional.ofNullable(CURRENT.get());
+    }
+
+    static List<Change> changesOf(List<Commit> commits) {
+        return commits.stream().flatMap(each -> each.changes().stream()).toList();
     }
 
     @Override
@@ -90,7 +96,7 @@ final class Actor implements Executor {
 
     /** Returns the sessions that the database might end while it is paused. */
     List<Session> openSessions() {
-        return sessions.keySet().stream()
+        return sessions.stream()
                 .filter(each -> each.hasTransaction() || each.equals(pausedOn))
                 .toList();
     }

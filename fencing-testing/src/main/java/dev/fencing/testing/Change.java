@@ -3,6 +3,7 @@ package dev.fencing.testing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,8 +13,20 @@ import java.util.stream.Stream;
  */
 record Change(Table table, String key, Optional<Map<String, String>> before, Optional<Map<String, String>> after) {
 
-    private static final int LONGEST_VALUE = 32;
-    private static final int MOST_COLUMNS = 6;
+    /** A status or a small count. Messages end up in build logs, so they show no other value. */
+    static final Pattern STATUS = Pattern.compile("[A-Z_]{1,24}|[a-z_]{1,24}|([A-Z][a-z]{1,11}){1,2}|-?\\d{1,3}");
+
+    static List<String> tablesOf(List<Change> changes) {
+        return changes.stream().map(each -> each.table.name()).distinct().toList();
+    }
+
+    boolean isUpdate() {
+        return before.isPresent() && after.isPresent();
+    }
+
+    boolean isOfSameRow(Change other) {
+        return key.equals(other.key) && table.equals(other.table);
+    }
 
     List<String> columns() {
         return Stream.concat(after.stream(), before.stream())
@@ -23,19 +36,29 @@ record Change(Table table, String key, Optional<Map<String, String>> before, Opt
                 .toList();
     }
 
-    String describe() {
-        String values = columns().stream()
-                .limit(MOST_COLUMNS)
-                .map(column -> column + " " + (before.isPresent() ? shown(before, column) + " -> " : "")
-                        + shown(after, column))
-                .collect(Collectors.joining(", ", "", columns().size() > MOST_COLUMNS ? ", ..." : ""));
-        return table.name()
-                + (table.key().isEmpty() ? "" : " " + key)
-                + (after.isEmpty() ? " is deleted" : (before.isEmpty() ? " is inserted: " : ": ") + values);
+    String describe(boolean isOfJob) {
+        String row = table.name() + (isOfJob || key.matches("\\d{1,9}") ? " " + key : "");
+        if (after.isEmpty()) {
+            return row + " is deleted";
+        }
+        return row + (isUpdate() ? ": " + values(isOfJob) : " is inserted: " + String.join(", ", columns()));
     }
 
-    private static String shown(Optional<Map<String, String>> row, String column) {
-        String value = row.map(each -> each.get(column)).orElse("NULL").replaceAll("\\p{Cntrl}", " ");
-        return value.length() <= LONGEST_VALUE ? value : value.substring(0, LONGEST_VALUE) + "...";
+    /** Names the changed columns, with the values of those that look like the status of a job. */
+    String values(boolean isOfJob) {
+        if (!isUpdate()) {
+            return after.isEmpty() ? "deleted" : "inserted";
+        }
+        return columns().stream()
+                .map(column -> isOfJob ? withStatus(column) : column)
+                .collect(Collectors.joining(", "));
+    }
+
+    private String withStatus(String column) {
+        String old = before.orElseThrow().getOrDefault(column, "");
+        String now = after.orElseThrow().getOrDefault(column, "");
+        return STATUS.matcher(old).matches() && STATUS.matcher(now).matches()
+                ? column + " " + old + " -> " + now
+                : column;
     }
 }

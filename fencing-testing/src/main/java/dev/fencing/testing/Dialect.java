@@ -1,7 +1,9 @@
 package dev.fencing.testing;
 
+import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /** The few statements that differ between the supported databases. */
 enum Dialect {
@@ -23,6 +25,12 @@ enum Dialect {
             "SELECT 1",
             "SELECT 1");
 
+    /** Lists the tables that an application has locked against readers on PostgreSQL. */
+    static final String LOCKED_TABLES =
+            "SELECT n.nspname || '.' || c.relname FROM pg_locks l JOIN pg_class c ON c.oid = l.relation"
+                    + " JOIN pg_namespace n ON n.oid = c.relnamespace JOIN pg_stat_activity a ON a.pid = l.pid"
+                    + " WHERE l.mode = 'AccessExclusiveLock' AND l.locktype = 'relation' AND a.datname = current_database() AND a.backend_type = 'client backend'";
+
     final String lockAtOnce;
 
     /** The last column of its result counts the sessions that wait for a lock. */
@@ -40,15 +48,57 @@ enum Dialect {
         this.release = release;
     }
 
-    static Dialect of(DatabaseMetaData database) throws SQLException {
+    static Optional<Dialect> of(DatabaseMetaData database) throws SQLException {
         return switch (database.getDatabaseProductName()) {
-            case "PostgreSQL" -> POSTGRESQL;
-            case "MySQL", "MariaDB" -> MYSQL;
-            case "H2" -> H2;
-            default ->
-                throw new Inconclusive(
-                        database.getDatabaseProductName() + " is not supported. Use H2, PostgreSQL, MySQL or MariaDB.");
+            case "PostgreSQL" -> Optional.of(POSTGRESQL);
+            case "MySQL", "MariaDB" -> Optional.of(MYSQL);
+            case "H2" -> Optional.of(H2);
+            default -> Optional.empty();
         };
+    }
+
+    /** Lists the triggers, routines and the like of a catalog. On MySQL, it gives their text. */
+    String storedCode() {
+        return switch (this) {
+            case POSTGRESQL -> """
+                    SELECT 1 FROM pg_namespace n WHERE current_database() = ? AND nspname !~ '^(pg_|information_schema)'
+                       AND (EXISTS (SELECT FROM pg_proc WHERE pronamespace = n.oid AND probin IS NULL)
+                         OR EXISTS (SELECT FROM pg_class WHERE relnamespace = n.oid AND (relhasrules OR relhassubclass)))""";
+            case MYSQL -> """
+                    SELECT code FROM (SELECT trigger_schema AS home, action_statement AS code FROM information_schema.triggers
+                      UNION ALL SELECT routine_schema, routine_definition FROM information_schema.routines
+                      UNION ALL SELECT table_schema, view_definition FROM information_schema.views WHERE is_updatable = 'YES') t
+                     WHERE home = ?""";
+            case H2 ->
+                "SELECT 1 FROM INFORMATION_SCHEMA.TRIGGERS UNION SELECT 1 FROM INFORMATION_SCHEMA.ROUTINES WHERE ROUTINE_CATALOG = ?";
+        };
+    }
+
+    /** Tells Fencing's guards whether the transaction is a non-job writer. */
+    String declareRepair(boolean isRepair) {
+        return this == POSTGRESQL
+                ? "SELECT set_config('fencing.non_job', '" + (isRepair ? "on" : "") + "', true)"
+                : "SET @fencing_non_job = " + (isRepair ? "1" : "NULL");
+    }
+
+    int snapshotIsolation() {
+        return this == H2 ? Connection.TRANSACTION_SERIALIZABLE : Connection.TRANSACTION_REPEATABLE_READ;
+    }
+
+    /** Lets an insert set an identity column. */
+    String withOwnKeys() {
+        return this == MYSQL ? "" : " OVERRIDING SYSTEM VALUE";
+    }
+
+    String firstRows(int count) {
+        return this == H2 ? " FETCH FIRST " + count + " ROWS ONLY" : " LIMIT " + count;
+    }
+
+    /** Narrows the condition of a delete to one row. */
+    String onlyFirst(Table table, String where) {
+        return this == POSTGRESQL
+                ? " WHERE (tableoid, ctid) = (SELECT tableoid, ctid FROM " + table.sql() + where + " LIMIT 1)"
+                : where + firstRows(1);
     }
 
     /** Whether {@link #lockAtOnce} has failed because the row is locked. */

@@ -10,7 +10,8 @@ import org.springframework.context.annotation.Import;
 
 /**
  * Provides a {@link Takeover} bean in a Spring test. It watches each {@code DataSource} bean, follows a worker's tasks
- * into the executors that are beans, and stops all {@code @Scheduled} methods.
+ * into the executors that are beans or in their fields, and stops all {@code @Scheduled} methods. During a takeover
+ * test, it also pauses the schedulers of other cached contexts with the same database URL.
  */
 @Documented
 @Inherited

@@ -3,7 +3,7 @@ package dev.fencing.testing;
 import org.jspecify.annotations.Nullable;
 
 /** The test has shown nothing, so it fails. The message says what to change. */
-final class Inconclusive extends AssertionError {
+sealed class Inconclusive extends AssertionError {
     private static final long serialVersionUID = 1L;
 
     Inconclusive(String why) {
@@ -12,5 +12,14 @@ final class Inconclusive extends AssertionError {
 
     Inconclusive(String why, @Nullable Throwable cause) {
         super("Inconclusive: " + why, cause);
+    }
+
+    /** A replay has taken other steps than the undisturbed worker. */
+    static final class OtherSteps extends Inconclusive {
+        private static final long serialVersionUID = 1L;
+
+        OtherSteps(String why, @Nullable Throwable cause) {
+            super(why, cause);
+        }
     }
 }

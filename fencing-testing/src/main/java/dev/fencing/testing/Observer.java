@@ -3,51 +3,47 @@ package dev.fencing.testing;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
-/** The test's own connection. It reads the committed rows, and tells how they have changed since it last looked. */
+/** Reads the committed rows, and tells how they have changed since it last looked. */
 final class Observer implements AutoCloseable {
 
     private static final int MAX_ROWS = 10_000;
-    private static final Set<Integer> BINARY = Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB);
 
-    private final Connection connection;
-    private final Dialect dialect;
+    private final Database database;
+    private final Catalog catalog;
     private final Scenario scenario;
     private final Table jobs;
-    private final List<Table> compared;
     private final String address;
-    private final Map<Table, Map<String, Map<String, String>>> seen = new HashMap<>();
+    private final Map<Table, Rows> original = new LinkedHashMap<>();
+    private final Map<Table, Rows> seen = new LinkedHashMap<>();
 
-    private Observer(Connection connection, Scenario scenario, Table jobs, List<Table> all) throws SQLException {
-        this.connection = connection;
-        this.dialect = Dialect.of(connection.getMetaData());
+    private Observer(Database database, Catalog catalog, Scenario scenario, Table jobs) throws SQLException {
+        this.database = database;
+        this.catalog = catalog;
         this.scenario = scenario;
         this.jobs = jobs;
-        this.address = addressOf(connection);
-        this.compared = all.stream()
-                .filter(table -> scenario.ignored().stream().noneMatch(table::isNamed))
-                .toList();
-        if (!compared.contains(jobs)) {
-            throw new Inconclusive("The job table " + jobs.name() + " cannot be ignored.");
+        this.address = addressOf(database.connection());
+        if (scenario.ignores(jobs) || scenario.hasEpochPredicate(jobs)) {
+            throw new Inconclusive(
+                    "The job table " + jobs.name() + " cannot be ignored, or named in epochPredicate(…).");
         } else if (jobs.key().isEmpty()) {
             throw new Inconclusive("The job table " + jobs.name() + " needs a primary key.");
-        } else if (number(dialect.reserve) != 1) {
+        }
+        readTablesFrom(0);
+        if (!database.texts(database.dialect().reserve).contains("1")) {
             throw new Inconclusive(
                     "Another process is running a takeover test on this database. Give each process its own database.");
         }
@@ -59,19 +55,23 @@ final class Observer implements AutoCloseable {
             Connection connection = source.getConnection();
             Observer observer = null;
             try {
+                Optional<Dialect> dialect = Dialect.of(connection.getMetaData());
+                if (dialect.isEmpty()) {
+                    continue;
+                }
                 connection.setAutoCommit(true);
                 connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-                List<Table> all = Table.allIn(connection);
-                Optional<Table> jobs = all.stream()
-                        .filter(each -> each.isNamed(scenario.table()))
-                        .findFirst();
-                if (jobs.isPresent()) {
-                    observer = new Observer(connection, scenario, jobs.get(), all);
-                    return observer;
+                Database database = new Database(connection, dialect.get(), scenario.timeout());
+                Catalog catalog = new Catalog(database);
+                for (Table table : catalog.tables()) {
+                    if (table.isNamed(scenario.table())) {
+                        observer = new Observer(database, catalog, scenario, table);
+                        return observer;
+                    }
                 }
             } finally {
                 if (observer == null) {
-                    connection.close();
+                    giveBack(connection);
                 }
             }
         }
@@ -79,19 +79,29 @@ final class Observer implements AutoCloseable {
                 sources.isEmpty()
                         ? "No DataSource is watched. Use @EnableTakeover, or give the worker the result of watch(dataSource)."
                         : "No watched database has the table " + scenario.table()
-                                + ". Correct its name, or add its schema.");
+                                + ". Correct its name, or add its schema. Only H2, PostgreSQL, MySQL and MariaDB are supported.");
     }
 
     Table jobs() {
         return jobs;
     }
 
-    Dialect dialect() {
-        return dialect;
+    Database database() {
+        return database;
     }
 
-    int comparedTables() {
-        return compared.size();
+    /** Returns the rows from before the test. It has the ignored tables too, unless they cannot be read. */
+    Map<Table, Rows> original() {
+        return original;
+    }
+
+    /** Returns the rows of the compared tables at the last look. */
+    Map<Table, Rows> seen() {
+        return seen;
+    }
+
+    Map<String, Map<String, String>> jobRows() {
+        return Objects.requireNonNull(seen.get(jobs)).byKey();
     }
 
     /** Whether the changes that are made through another connection can be seen here. */
@@ -99,109 +109,133 @@ final class Observer implements AutoCloseable {
         return address.equals(addressOf(other));
     }
 
+    /** Begins to compare the tables of other schemas that a statement is about to write. */
+    void expect(Step step, @Nullable String currentSchema) throws SQLException {
+        int known = catalog.tables().size();
+        catalog.addTablesOf(step.sql(), currentSchema);
+        readTablesFrom(known);
+    }
+
+    /** Returns the table that a statement names first, which is usually the one that it writes. */
+    Optional<Table> targetOf(Step step) {
+        return catalog.tables().stream()
+                .filter(step::names)
+                .min(Comparator.comparingInt(each -> Step.indexOf(each.simpleName(), step.sql())));
+    }
+
+    /** Another connection can commit while these statements run. Returns false if only that explains a change. */
+    boolean mayComeFrom(List<Step> steps, Change change) {
+        if (catalog.hasStoredCode()) {
+            return true;
+        } else if (change.before().isEmpty() && !change.table().key().isEmpty()) {
+            return steps.stream().anyMatch(each -> each.names(change.table()) && each.mayInsert());
+        }
+        boolean mayCascade = catalog.tables().stream()
+                .flatMap(each -> each.references().stream())
+                .anyMatch(each -> each.table().equals(change.table().sql()));
+        return steps.stream().anyMatch(each -> each.names(change.table()) || (mayCascade && !each.isSelect()));
+    }
+
     /**
      * MySQL counts the waits of the whole server, and its count can drift. So only a rise shows that a session waits.
      */
     long waitingSessions() throws SQLException {
-        return number(dialect.countWaiting);
-    }
-
-    Set<String> jobKeys() throws SQLException {
-        return rowsOf(jobs).keySet();
+        List<String> count = database.texts(database.dialect().countWaiting);
+        return count.isEmpty() ? 0 : new BigInteger(count.get(0)).longValue();
     }
 
     List<Change> changes(boolean ofAllTables) throws SQLException {
+        // An open TRUNCATE keeps the test from reading its table, and everyone else from changing it.
+        List<String> locked = ofAllTables && database.dialect() == Dialect.POSTGRESQL
+                ? database.texts(Dialect.LOCKED_TABLES)
+                : List.of();
         List<Change> changes = new ArrayList<>();
-        for (Table table : ofAllTables ? compared : List.of(jobs)) {
-            Map<String, Map<String, String>> now = rowsOf(table);
-            Map<String, Map<String, String>> old = Objects.requireNonNullElse(seen.put(table, now), now);
-            Stream.concat(old.keySet().stream(), now.keySet().stream())
-                    .distinct()
-                    .filter(key -> !Objects.equals(old.get(key), now.get(key)))
-                    .map(key -> new Change(
-                            table, key, Optional.ofNullable(old.get(key)), Optional.ofNullable(now.get(key))))
-                    // On MySQL, Hibernate keeps a sequence in such a table.
-                    .filter(change -> !change.columns().equals(List.of("next_val")))
-                    .forEach(changes::add);
+        for (Map.Entry<Table, Rows> each : seen.entrySet()) {
+            Table table = each.getKey();
+            if ((ofAllTables || table.equals(jobs)) && locked.stream().noneMatch(table::isNamed)) {
+                Rows now = rowsOf(table);
+                changes.addAll(each.setValue(now).changesTo(now));
+            }
         }
         return changes;
     }
 
-    Statement statement() throws SQLException {
-        Statement statement = connection.createStatement();
-        statement.setQueryTimeout(
-                (int) Math.min(Integer.MAX_VALUE / 1000, scenario.timeout().toSeconds() + 1));
-        return statement;
-    }
-
-    void execute(String sql) throws SQLException {
-        try (Statement statement = statement()) {
-            statement.execute(sql);
-        }
-    }
-
-    @Override
-    public void close() throws SQLException {
-        try (connection;
-                Statement last = statement()) {
-            last.execute(dialect.release);
-            // H2 keeps a statement's timeout for the whole session.
-            last.setQueryTimeout(0);
-        }
-    }
-
-    private Map<String, Map<String, String>> rowsOf(Table table) throws SQLException {
-        Map<String, Map<String, String>> rows = new LinkedHashMap<>();
-        Map<String, Integer> duplicates = new HashMap<>();
-        try (Statement statement = statement()) {
-            statement.setMaxRows(MAX_ROWS + 1);
-            try (ResultSet result = statement.executeQuery("SELECT * FROM " + table.sql())) {
-                while (result.next()) {
-                    Map<String, String> row = valuesOf(result);
-                    String key = table.key().isEmpty()
-                            ? row.toString()
-                            : table.key().stream().map(row::get).collect(Collectors.joining("/"));
-                    int count = duplicates.merge(key, 1, Integer::sum);
-                    rows.put(count == 1 ? key : key + " #" + count, row);
-                }
-            }
+    Rows rowsOf(Table table) throws SQLException {
+        List<Map<String, String>> all;
+        try {
+            all = database.query(
+                    "SELECT " + table.columns().stream().map(Column::asText).collect(Collectors.joining(", "))
+                            + " FROM " + table.sql() + database.dialect().firstRows(MAX_ROWS + 1),
+                    row -> valuesOf(table, row));
         } catch (SQLException e) {
             throw new SQLException(
                     table.name() + " cannot be read. If the worker does not write it, add ignoring(\"" + table.name()
                             + "\"). " + e.getMessage(),
                     e);
         }
-        if (rows.size() > MAX_ROWS) {
+        if (all.size() > MAX_ROWS) {
             throw new SQLException(table.name() + " has more than " + MAX_ROWS
                     + " rows, which is too many to compare. Use less data, or add ignoring(\"" + table.name() + "\").");
         }
-        return rows;
+        Map<String, Map<String, String>> rows = new LinkedHashMap<>();
+        Map<String, Integer> duplicates = new HashMap<>();
+        for (Map<String, String> row : all) {
+            // Without the escapes, the keys (a/b, c) and (a, b/c) would be the same.
+            String key = table.key().isEmpty()
+                    ? row.toString()
+                    : table.key().stream()
+                            .map(each -> row.getOrDefault(each, "")
+                                    .replace("\\", "\\\\")
+                                    .replace("/", "\\/"))
+                            .collect(Collectors.joining("/"));
+            int count = duplicates.merge(key, 1, Integer::sum);
+            rows.put(count == 1 ? key : key + " #" + count, row);
+        }
+        return new Rows(table, rows);
     }
 
-    private static Map<String, String> valuesOf(ResultSet result) throws SQLException {
-        ResultSetMetaData columns = result.getMetaData();
+    @Override
+    public void close() throws SQLException {
+        try {
+            database.execute(database.dialect().release);
+        } finally {
+            giveBack(database.connection());
+        }
+    }
+
+    private static void giveBack(Connection connection) throws SQLException {
+        try (connection;
+                Statement last = connection.createStatement()) {
+            // H2 keeps a statement's timeout for the whole session.
+            last.setQueryTimeout(0);
+        }
+    }
+
+    private void readTablesFrom(int first) throws SQLException {
+        for (Table table : catalog.tables().subList(first, catalog.tables().size())) {
+            try {
+                Rows rows = rowsOf(table);
+                original.put(table, rows);
+                if (!scenario.ignores(table)) {
+                    seen.put(table, rows);
+                }
+            } catch (SQLException unreadable) {
+                if (!scenario.ignores(table)) {
+                    throw unreadable;
+                }
+            }
+        }
+    }
+
+    private static Map<String, String> valuesOf(Table table, ResultSet result) throws SQLException {
         Map<String, String> row = new LinkedHashMap<>();
-        for (int i = 1; i <= columns.getColumnCount(); i++) {
-            // As text, different bytes can look the same.
-            String value = BINARY.contains(columns.getColumnType(i))
-                    ? Optional.ofNullable(result.getBytes(i))
-                            .map(HexFormat.of()::formatHex)
-                            .orElse(null)
-                    : result.getString(i);
+        for (int i = 0; i < table.columns().size(); i++) {
+            String value = result.getString(i + 1);
             if (value != null) {
-                row.put(columns.getColumnName(i), value);
+                row.put(table.columns().get(i).name(), value);
             }
         }
         return row;
-    }
-
-    private long number(String query) throws SQLException {
-        try (Statement statement = statement();
-                ResultSet result = statement.executeQuery(query)) {
-            return result.next()
-                    ? new BigInteger(result.getString(result.getMetaData().getColumnCount())).longValue()
-                    : 0;
-        }
     }
 
     private static String addressOf(Connection connection) throws SQLException {

@@ -1,8 +1,11 @@
 package dev.fencing.testing;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -12,12 +15,19 @@ final class Replay {
     enum Outcome {
         /** A has lost its job, and has changed nothing since. */
         TAKEN,
+        /** The same, but the job was ended instead of being claimed again. */
+        GIVEN_UP,
+        /** A has changed only the lease of a claim that it cannot tell from its own. */
+        SAME_NAME,
         BLOCKED,
-        NOTHING_TO_TAKE
-    }
+        /** Nobody has taken the job, although it is still as A has claimed it. */
+        STILL_HELD,
+        NOTHING_TO_TAKE;
 
-    /** The steps of the undisturbed worker, and how many of them it has taken when its claim has committed. */
-    record Path(List<Step> steps, int claim, int changesOfJob, List<String> tables) {}
+        boolean isLoss() {
+            return this == TAKEN || this == GIVEN_UP || this == SAME_NAME;
+        }
+    }
 
     private static final long LINGER_MILLIS = 250;
 
@@ -25,9 +35,16 @@ final class Replay {
     private final Scenario scenario;
     private final Table jobs;
     private final Lease lease;
-    private final Story story = new Story();
+    private final Journal journal;
+    private final Story story;
+    private final Set<String> notCovered;
+    private Optional<Actor> successor = Optional.empty();
+    private Map<String, String> asExpired = Map.of();
 
-    Replay(Round round, Scenario scenario, Table jobs, Lease lease) {
+    Replay(Round round, Scenario scenario, Table jobs, Lease lease, Set<String> notCovered) {
+        this.journal = round.journal();
+        this.story = new Story(jobs);
+        this.notCovered = notCovered;
         this.round = round;
         this.scenario = scenario;
         this.jobs = jobs;
@@ -39,11 +56,12 @@ final class Replay {
     }
 
     Path undisturbed() throws SQLException {
-        round.compareAllTables();
+        journal.compareAllTables();
         Actor a = round.add("A", scenario.worker(), any -> false);
         round.run(a);
         round.linger(LINGER_MILLIS);
         tell(a);
+        Change ofJob = journal.ofJob();
         if (a.failure != null && (!scenario.mayRunAgain() || claimOf(a).isEmpty())) {
             throw new Inconclusive(
                     "The undisturbed worker fails with " + a.failure
@@ -64,20 +82,25 @@ final class Replay {
                     "The undisturbed worker does not finish its job, which can be claimed again. If that is intended, add mayRunAgain()."
                             + story);
         }
+        noteInvisible(a);
         return new Path(
-                List.copyOf(a.steps), claim.stepsSoFar(), changesFromClaim(a, claim::equals), tablesOf(a.commits));
+                List.copyOf(a.steps),
+                List.copyOf(a.commits),
+                claim.stepsSoFar(),
+                changesFromClaim(a, claim::equals),
+                ofJob);
     }
 
     /** A stale write cannot be seen if an earlier round has left the same values. */
     void requireSameTables(Path path) throws SQLException {
-        round.compareAllTables();
+        journal.compareAllTables();
         Actor a = round.add("A", scenario.worker(), any -> false);
         round.run(a);
         for (String table : path.tables()) {
             if (!tablesOf(a.commits).contains(table)) {
                 throw new Inconclusive(
                         "The worker has changed " + table
-                                + " at first, but no longer does, so a stale write there would not show. Let enqueue(…) reset that table.");
+                                + " at first, but no longer does, so a stale write there would not show. Add undoing(), or let enqueue(…) reset that table.");
             }
         }
     }
@@ -90,9 +113,10 @@ final class Replay {
                 Stream.concat(a.steps.stream(), a.pausedBefore().stream()).toList();
         for (int i = 0; i <= point; i++) {
             if (i == steps.size() || !steps.get(i).repeats(path.steps().get(i))) {
-                throw new Inconclusive(
+                throw new Inconclusive.OtherSteps(
                         "The worker does not repeat step " + (i + 1)
-                                + ". Let enqueue(…) reset the data, stubs and caches that it reads." + "\n  at first: "
+                                + (scenario.undoes() ? ". Let" : ". Add undoing(), or let")
+                                + " enqueue(…) reset the data, stubs and caches that it reads." + "\n  at first: "
                                 + path.steps().get(i).brief() + "\n  now:      "
                                 + (i == steps.size()
                                         ? "no further step"
@@ -107,37 +131,51 @@ final class Replay {
     }
 
     /** Takes the job from the paused worker, and resumes it. Throws if it then changes a row. */
-    Outcome takeFrom(Actor a, Schedule schedule, List<Session> ended) throws SQLException {
+    Outcome takeFrom(Actor a, Schedule schedule, List<Session> ended, boolean mayHoldJob) throws SQLException {
         for (Session session : ended) {
             session.end();
             story.add("", "the database ends a session of A");
         }
         Outcome outcome = disturb(schedule);
-        if (outcome != Outcome.TAKEN) {
+        if (outcome == Outcome.NOTHING_TO_TAKE
+                && mayHoldJob
+                && !schedule.cancels()
+                && claimOf(a).isPresent()) {
+            outcome = withoutClaimOfB(a);
+        }
+        if (!outcome.isLoss()) {
             return outcome;
         }
-        int earlier = a.commits.size();
-        round.compareAllTables();
+        boolean hasSameName = outcome == Outcome.TAKEN
+                && !schedule.cancels()
+                && since(asExpired).columns().stream().allMatch(lease::isTime);
+        claimOf(a).ifPresent(this::tellSharedName);
+        a.commits.clear();
+        journal.compareAllTables();
         story.add("A", "resumes");
         boolean hasEnded = round.resume(a);
-        List<Actor.Commit> stale = a.commits.subList(earlier, a.commits.size());
+        noteInvisible(a);
+        List<Actor.Commit> stale = staleAmong(a.commits);
         if (!stale.isEmpty()) {
             story.addStale(stale.get(0));
-            story.add(
-                    "A",
-                    "COMMITS",
-                    stale.stream()
-                            .skip(1)
-                            .flatMap(each -> each.changes().stream())
-                            .toList());
+            story.add("A", "COMMITS", Actor.changesOf(stale.subList(1, stale.size())));
+            if (hasSameName
+                    && mayHoldJob
+                    && Actor.changesOf(stale).stream()
+                            .allMatch(each -> isOfJob(each) && each.columns().equals(List.of(lease.column())))) {
+                return Outcome.SAME_NAME;
+            }
+            String taker = outcome == Outcome.GIVEN_UP ? "the reaper" : "worker B";
             String tables = String.join(", ", tablesOf(stale)).replaceFirst("(.*),", "$1 and");
-            throw new AssertionError("Worker A changed " + tables + " after it had lost job " + round.job() + " of "
-                    + jobs.name() + (schedule.cancels() ? " to a cancel." : " to worker B.") + story);
+            throw new AssertionError("Worker A changed " + tables + " after it had lost job " + journal.job() + " of "
+                    + jobs.name() + (schedule.cancels() ? " to a cancel." : " to " + taker + ".") + story);
         } else if (!hasEnded) {
             throw new Inconclusive(
                     "A waits for a lock that B has kept since before its claim. Let B end that transaction first."
                             + story);
         }
+        requireReplaced(
+                Actor.changesOf(a.commits).stream().filter(this::mayPrecedeB).toList());
         return outcome;
     }
 
@@ -147,7 +185,7 @@ final class Replay {
         if (lease.isLocked()) {
             return false;
         } else if (isFarAhead) {
-            lease.extend();
+            lease.extend(journal);
         }
         return play(round.add("reaper", scenario.reaper().orElseThrow(), any -> false), this::hasChangedJob)
                 == Outcome.TAKEN;
@@ -155,9 +193,10 @@ final class Replay {
 
     private Outcome disturb(Schedule schedule) throws SQLException {
         if (!schedule.equals(Schedule.CANCEL)) {
-            if (!lease.expire()) {
+            if (!lease.expire(journal, schedule.equals(Schedule.ALL_TIMES_PASS))) {
                 return Outcome.BLOCKED;
             }
+            asExpired = journal.jobRow().orElse(Map.of());
             story.add("", "the lease expires");
         }
         if (schedule.cancels()) {
@@ -168,16 +207,116 @@ final class Replay {
             if (play(reaper, any -> true) == Outcome.BLOCKED) {
                 return Outcome.BLOCKED;
             }
-            lease.skipBackOff();
+            lease.skipBackOff(journal);
         }
         // B pauses before the step after its claim, so that it first changes any memory that it shares with A.
         Predicate<Actor> hasClaimed = b -> b.commits.stream().anyMatch(this::renewsLease);
-        return play(
-                round.add(
+        successor = Optional.of(round.add(
+                "B", scenario.successor(), b -> changesFromClaim(b, this::renewsLease) >= schedule.changesOfB()));
+        return play(successor.get(), hasClaimed);
+    }
+
+    /** Tells a job that has been ended for good from one that B should have claimed. */
+    private Outcome withoutClaimOfB(Actor a) {
+        Change claim = withLease(claimOf(a).orElseThrow()).findFirst().orElseThrow();
+        List<String> marks =
+                claim.columns().stream().filter(each -> !lease.isTime(each)).toList();
+        Map<String, String> now = journal.jobRow().orElse(Map.of());
+        Map<String, String> waiting = claim.before().orElse(Map.of());
+        List<String> reaped = since(asExpired).columns();
+        if (reaped.isEmpty()) {
+            boolean hasMovedOn = !now.containsKey(lease.column())
+                    || since(claim.after().orElseThrow()).columns().stream().anyMatch(marks::contains);
+            return hasMovedOn ? Outcome.NOTHING_TO_TAKE : Outcome.STILL_HELD;
+        }
+        boolean waitsAgain = marks.stream()
+                .anyMatch(each -> now.containsKey(each) && now.get(each).equals(waiting.get(each)));
+        boolean hasNewState = now.isEmpty()
+                || reaped.stream()
+                        .anyMatch(
+                                each -> now.containsKey(each) && (!lease.isTime(each) || !asExpired.containsKey(each)));
+        Actor b = successor.orElseThrow();
+        boolean hasLooked = b.failure == null && !b.sessions.isEmpty();
+        return hasNewState && !waitsAgain && hasLooked ? Outcome.GIVEN_UP : Outcome.STILL_HELD;
+    }
+
+    private List<Actor.Commit> staleAmong(List<Actor.Commit> commits) {
+        List<Actor.Commit> stale = new ArrayList<>();
+        boolean hasOtherJob = false;
+        for (Actor.Commit commit : commits) {
+            // A may rightly claim and do a follow-up job that B has enqueued.
+            hasOtherJob |= commit.changes().stream()
+                    .anyMatch(each -> each.table().equals(jobs)
+                            && !isOfJob(each)
+                            && each.isUpdate()
+                            && each.columns().contains(lease.column()));
+            List<Change> changes = commit.changes().stream()
+                    .filter(hasOtherJob ? this::isOfJob : each -> !mayPrecedeB(each))
+                    .toList();
+            if (!changes.isEmpty()) {
+                stale.add(new Actor.Commit(commit.steps(), changes, commit.stepsSoFar()));
+            }
+        }
+        return stale;
+    }
+
+    /** Under the epoch predicate, A may write a row until B has written it, or has finished. */
+    private boolean mayPrecedeB(Change change) {
+        return scenario.hasEpochPredicate(change.table())
+                && !isWrittenByB(change)
+                && successor.filter(Actor::hasEnded).isEmpty();
+    }
+
+    private boolean isWrittenByB(Change change) {
+        return successor.isPresent()
+                && Actor.changesOf(successor.get().commits).stream().anyMatch(change::isOfSameRow);
+    }
+
+    /** Those writes of A are harmless because B replaces them, which at least changes the stored epoch. */
+    private void requireReplaced(List<Change> early) throws SQLException {
+        if (!early.isEmpty() && successor.isPresent()) {
+            round.resume(successor.get());
+        }
+        for (Change change : early) {
+            if (isWrittenByB(change)) {
+                continue;
+            } else if (successor.isPresent()
+                    && successor.get().invisible.stream().anyMatch(each -> each.names(change.table()))) {
+                throw new Inconclusive(
+                        "A and B store the same values in " + change.table().name()
+                                + ", so the write stores no newer epoch, and a stale one would not show. Let the stubs return another value at each call."
+                                + story);
+            }
+            notCovered.add("A changed " + change.table().name()
+                    + " after it had lost the job, and no worker replaced that change.");
+        }
+    }
+
+    /** A fence that compares the name of an instance cannot hold if one instance plays both workers. */
+    private void tellSharedName(Actor.Commit claimOfA) {
+        if (successor.flatMap(this::claimOf).isEmpty() || !scenario.successor().equals(scenario.worker())) {
+            return;
+        }
+        Change claim = withLease(claimOfA).findFirst().orElseThrow();
+        claim.after().orElseThrow().forEach((column, value) -> {
+            boolean mayBeName = !claim.before().orElse(Map.of()).containsKey(column)
+                    && !lease.isTime(column)
+                    && !value.matches("\\d+");
+            if (mayBeName && value.equals(journal.jobRow().orElse(Map.of()).get(column))) {
+                story.add(
                         "B",
-                        scenario.successor(),
-                        b -> changesFromClaim(b, this::renewsLease) >= schedule.changesOfB()),
-                hasClaimed);
+                        "has the same " + column + " as A; if only another instance can take over, add successor(…)");
+            }
+        });
+    }
+
+    private void noteInvisible(Actor actor) {
+        actor.invisible.forEach(each -> notCovered.add("this write reported rows, but changed no value: "
+                + each.withoutLiterals().brief()));
+    }
+
+    private Change since(Map<String, String> row) {
+        return new Change(jobs, journal.job(), Optional.of(row), journal.jobRow());
     }
 
     private Outcome play(Actor actor, Predicate<Actor> hasTaken) throws SQLException {
@@ -217,33 +356,28 @@ final class Replay {
     private int changesFromClaim(Actor actor, Predicate<Actor.Commit> isClaim) {
         return (int) actor.commits.stream()
                 .dropWhile(isClaim.negate())
-                .filter(this::changesJob)
+                .filter(commit -> commit.changes().stream()
+                        .anyMatch(each -> isOfJob(each) || scenario.hasEpochPredicate(each.table())))
                 .count();
     }
 
     private boolean hasChangedJob(Actor actor) {
-        return actor.commits.stream().anyMatch(this::changesJob);
+        return Actor.changesOf(actor.commits).stream().anyMatch(this::isOfJob);
     }
 
-    private boolean changesJob(Actor.Commit commit) {
-        return commit.changes().stream()
-                .anyMatch(each -> each.table().equals(jobs) && each.key().equals(round.job()));
+    private boolean isOfJob(Change change) {
+        return change.table().equals(jobs) && change.key().equals(journal.job());
     }
 
     private Stream<Change> withLease(Actor.Commit commit) {
         return commit.changes().stream()
-                .filter(each -> each.table().equals(jobs)
-                        && each.key().equals(round.job())
+                .filter(each -> isOfJob(each)
                         && each.after()
                                 .filter(row -> row.containsKey(lease.column()))
                                 .isPresent());
     }
 
     private static List<String> tablesOf(List<Actor.Commit> commits) {
-        return commits.stream()
-                .flatMap(each -> each.changes().stream())
-                .map(each -> each.table().name())
-                .distinct()
-                .toList();
+        return Change.tablesOf(Actor.changesOf(commits));
     }
 }

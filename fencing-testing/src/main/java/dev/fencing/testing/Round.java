@@ -3,12 +3,13 @@ package dev.fencing.testing;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,62 +25,75 @@ final class Round implements AutoCloseable {
     private final Scenario scenario;
     private final Thread test = Thread.currentThread();
     private final List<Actor> actors = new ArrayList<>();
-    private final Set<Session> ofSetUp = new HashSet<>();
-    private String job = "";
-    private boolean removesJobs;
-    private boolean comparesAll;
-    private boolean isAborted;
+    private final Journal journal;
+    private final Consumer<Optional<String>> whyJobStays;
 
-    /** What another thread has noticed. The application might swallow it if that thread threw it. */
-    private @Nullable Inconclusive problem;
+    /** Stands for the test's thread, and is never started. */
+    private final Actor setUp;
 
-    Round(Watcher watcher, Observer observer, Scenario scenario) {
+    private volatile boolean isAborted;
+    private boolean isEnqueuing;
+    private boolean isClosed;
+
+    Round(Watcher watcher, Observer observer, Scenario scenario, Consumer<Optional<String>> whyJobStays) {
         this.watcher = watcher;
         this.observer = observer;
         this.scenario = scenario;
+        this.whyJobStays = whyJobStays;
+        this.journal = new Journal(observer, scenario);
+        this.setUp = new Actor("set-up", this, scenario.enqueue(), any -> false);
     }
 
     /**
-     * Runs the set-up. Unless that leaves exactly one job, the database may not be meant for tests, and nothing is
-     * changed.
+     * Runs the set-up. Unless that leaves exactly one job, the database may not be meant for tests, and no worker runs.
      */
-    void enqueue() throws SQLException {
-        Set<String> earlier = observer.jobKeys();
+    void enqueue(Optional<String> whyLastJobStays) {
+        journal.requireNoChange();
+        Set<String> earlier = observer.jobRows().keySet();
+        Optional<String> leftOver = whyLastJobStays.map(why -> "The job of the last replay stays in " + scenario.table()
+                + ", because " + why + ". Remove what that replay has left, and add undoing().");
         watcher.show(this);
+        isEnqueuing = true;
         try {
             scenario.enqueue().run();
         } catch (Exception e) {
             throw new Inconclusive(
-                    "The set-up has failed. It runs before each replay, so it must also work after an earlier job: "
-                            + e,
+                    leftOver.orElse("The set-up has failed"
+                            + (scenario.undoes()
+                                    ? ": "
+                                    : ". It runs before each replay, so add undoing() if it cannot run twice: ")
+                            + e),
                     e);
+        } finally {
+            isEnqueuing = false;
         }
         synchronized (this) {
-            Set<String> jobs = observer.jobKeys();
-            if (ofSetUp.stream().anyMatch(Session::hasTransaction) || jobs.isEmpty()) {
+            journal.expectNoChange();
+            Set<String> jobs = observer.jobRows().keySet();
+            if (setUp.sessions.isEmpty() || (jobs.size() == 1 && !scenario.undoes())) {
+                journal.adoptOnlyNewJob(earlier);
+            }
+            journal.throwProblem();
+            if (setUp.sessions.stream().anyMatch(Session::hasTransaction) || jobs.isEmpty()) {
                 throw new Inconclusive("The set-up has committed no job in " + scenario.table()
                         + ". If the test runs in a transaction, as with @Transactional or @DataJpaTest, switch that off."
                         + " If the claim inserts its own row, enqueue one whose lease has expired.");
             } else if (jobs.size() > 1) {
-                throw new Inconclusive(
-                        "The set-up must leave exactly one row in " + scenario.table() + ", but has left " + jobs.size()
-                                + ". Use a database for tests, and empty that table in enqueue(…).");
+                throw new Inconclusive(leftOver.orElse("The set-up must leave exactly one row in " + scenario.table()
+                        + ", but has left " + jobs.size() + ". The table had " + earlier.size()
+                        + " before. Use a database for tests, in which that table is empty."));
             }
-            job = jobs.iterator().next();
-            removesJobs = !earlier.contains(job);
-            observer.changes(false);
+            journal.begin(jobs.iterator().next());
         }
     }
 
-    String job() {
-        return job;
+    /** The test's thread may use it while all actors are at rest. */
+    Journal journal() {
+        return journal;
     }
 
-    /** From now on, compares all tables around each step. Before, the job table is enough to see who claims. */
-    synchronized void compareAllTables() throws SQLException {
-        requireNoChange();
-        comparesAll = true;
-        observer.changes(true);
+    boolean isAborted() {
+        return isAborted;
     }
 
     synchronized Actor add(String name, Takeover.Action action, Predicate<Actor> pauses) {
@@ -95,7 +109,7 @@ final class Round implements AutoCloseable {
     synchronized boolean run(Actor actor) throws SQLException {
         boolean mayBeBlocked = actors.stream()
                 .filter(each -> !each.equals(actor))
-                .flatMap(each -> each.sessions.keySet().stream())
+                .flatMap(each -> each.sessions.stream())
                 .anyMatch(Session::hasTransaction);
         long waiting = mayBeBlocked ? observer.waitingSessions() : 0;
         long start = System.nanoTime();
@@ -112,7 +126,7 @@ final class Round implements AutoCloseable {
                         + actor.whereabouts());
             }
         }
-        requireNoChange();
+        journal.requireNoChange();
         return true;
     }
 
@@ -124,72 +138,83 @@ final class Round implements AutoCloseable {
     /** Gives a thread that the test does not know the time to show itself. */
     synchronized void linger(long millis) {
         sleep(millis);
-        requireNoChange();
+        journal.requireNoChange();
     }
 
     @Nullable
     Object intercept(Session session, Step step, JdbcProxy.Call call) throws Throwable {
-        Actor actor = Actor.current().filter(each -> each.round.equals(this)).orElse(null);
+        Actor actor = Thread.currentThread().equals(test) && isEnqueuing
+                ? setUp
+                : Actor.current().filter(each -> each.round.equals(this)).orElse(null);
+
         if (actor == null) {
-            ofOtherThread(session, step);
+            ofOtherThread(step);
             return session.send(step, call);
         }
-        before(actor, session, step);
+        // Any other statement may commit, as DDL does on MySQL.
+        boolean mayCommit =
+                step.kind() != Step.Kind.QUERY || session.connection().getAutoCommit();
+        before(actor, session, step, mayCommit);
+        Object result = null;
+        boolean hasSucceeded = false;
         try {
-            return session.send(step, call);
+            result = session.send(step, call);
+            hasSucceeded = true;
+            return result;
         } finally {
-            after(actor, session);
+            synchronized (this) {
+                actor.callsInFlight--;
+                if (session.reportsRows(step, result)
+                        && !step.fetchesKeys()
+                        && step.sender() == Step.Sender.APPLICATION) {
+                    session.writes.add(step);
+                }
+                if (mayCommit && !isClosed) {
+                    after(actor, session, hasSucceeded && step.kind() != Step.Kind.END);
+                }
+            }
         }
     }
 
-    /** Lets all actors end, or else stops them, and leaves no transaction open. */
+    /** Lets all actors end, or else stops them, leaves no transaction open, and cleans up. */
     @Override
     public synchronized void close() throws SQLException {
         boolean isInterrupted = Thread.interrupted();
         try {
-            // Their last steps overlap, and are not judged.
-            job = "";
             isAborted |= isInterrupted;
             finish();
+            whyJobStays.accept(journal.cleanUp());
         } finally {
-            watcher.show(null);
+            isClosed = true;
+            isAborted = true;
             if (isInterrupted) {
                 test.interrupt();
             }
         }
-        if (problem != null) {
-            throw problem;
-        }
+        journal.throwProblem();
     }
 
+    /** The last steps of the actors overlap, and are not judged. */
     private void finish() throws SQLException {
         actors.forEach(Actor::resume);
-        List<Session> sessions = new ArrayList<>();
-        if (isAborted || !haveEnded()) {
-            note(
-                    isAborted
-                            ? null
-                            : new Inconclusive("A worker has not ended after it was resumed."
-                                    + actors.stream().map(Actor::whereabouts).collect(Collectors.joining())));
+        if (!isAborted && !haveEnded()) {
+            journal.note(new Inconclusive("A worker has not ended after it was resumed."
+                    + actors.stream().map(Actor::whereabouts).collect(Collectors.joining())));
             isAborted = true;
+        }
+        if (isAborted) {
             for (Actor actor : actors) {
                 actor.interrupt();
-                for (Session session : actor.callsInFlight > 0 ? actor.sessions.keySet() : Set.<Session>of()) {
+                for (Session session : actor.callsInFlight > 0 ? actor.sessions : Set.<Session>of()) {
                     session.cancelStatement();
                 }
             }
-            removesJobs &= haveEnded();
+            haveEnded();
         }
-        actors.forEach(each -> sessions.addAll(each.sessions.keySet()));
-        for (Session session : sessions) {
-            session.release();
-        }
-        try {
-            if (removesJobs) {
-                observer.execute("DELETE FROM " + observer.jobs().sql());
+        for (Actor actor : actors) {
+            for (Session session : actor.sessions) {
+                session.release();
             }
-        } catch (SQLException referenced) {
-            // Then the next set-up must empty the table, and is told so if it does not.
         }
     }
 
@@ -202,86 +227,64 @@ final class Round implements AutoCloseable {
         return actors.stream().allMatch(Actor::hasEnded);
     }
 
-    private synchronized void ofOtherThread(Session session, Step step) {
-        if (Thread.currentThread().equals(test)) {
-            ofSetUp.add(session);
-        } else if (!actors.isEmpty()) {
-            note(new Inconclusive("The thread " + Thread.currentThread().getName()
-                    + " belongs to no worker, but has run: " + step.brief()
-                    + "\nIf a worker has started it, declare its executor as a bean of an interface type, or wrap that with follow(…). Otherwise, switch it off for this test.\n  "
-                    + String.join("\n  ", step.frames())));
+    private synchronized void ofOtherThread(Step step) {
+        if (!actors.isEmpty() && !isClosed && !Thread.currentThread().equals(test)) {
+            journal.noteOtherWriter(
+                    new Inconclusive("The thread " + Thread.currentThread().getName()
+                            + " belongs to no worker, but has run: " + step.brief()
+                            + "\nIf a worker has started it, keep its executor in an instance field of a bean, or wrap that with follow(…). Otherwise, switch it off for this test.\n  "
+                            + String.join("\n  ", step.frames())));
         }
     }
 
-    private synchronized void before(Actor actor, Session session, Step step) throws SQLException {
-        if (!actor.sessions.containsKey(session) && !observer.sees(session.connection())) {
-            note(new Inconclusive("The worker uses a second database, or another URL, whose tables are not compared: "
-                    + step.brief() + ". Replace that part with a stub."));
+    private synchronized void before(Actor actor, Session session, Step step, boolean mayCommit) throws SQLException {
+        stopIfAborted(step);
+        if (actor.sessions.add(session) && !actor.equals(setUp) && !observer.sees(session.connection())) {
+            journal.note(new Inconclusive(
+                    "The worker uses a second database, or another URL, whose tables are not compared: " + step.brief()
+                            + ". Replace that part with a stub."));
         }
-        List<Step> open = actor.sessions.computeIfAbsent(session, key -> new ArrayList<>());
         boolean isOfKeys = step.isStatement()
                 ? step.fetchesKeys()
-                : !open.isEmpty() && open.stream().allMatch(Step::fetchesKeys);
-        if (step.kind() != Step.Kind.END && !isOfKeys) {
+                : !session.open.isEmpty() && session.open.stream().allMatch(Step::fetchesKeys);
+        if (step.kind() != Step.Kind.END && !isOfKeys && step.sender() == Step.Sender.APPLICATION) {
             actor.reach(session, step);
         }
-        if (isAborted && step.kind() != Step.Kind.END) {
-            throw new SQLException("The takeover test has stopped this worker.", "08003");
-        } else if (comparesAll && actor.callsInFlight == 0) {
-            noteUnwatchedChange();
+        stopIfAborted(step);
+        if (step.isStatement()) {
+            journal.expect(step, session);
         }
-        open.add(step);
+        if (mayCommit && !isClosed && actors.stream().allMatch(each -> each.callsInFlight == 0)) {
+            journal.expectNoChange();
+        }
+        session.open.add(step);
         actor.callsInFlight++;
     }
 
-    private synchronized void after(Actor actor, Session session) {
-        actor.callsInFlight--;
-        List<Step> open = Objects.requireNonNull(actor.sessions.get(session));
-        // A statement may also commit, as DDL does on MySQL.
-        List<Change> changes = changes();
+    /** An error also ends a loop that catches every exception. */
+    private void stopIfAborted(Step step) {
+        if (isAborted && step.kind() != Step.Kind.END) {
+            throw new Inconclusive("The takeover test has stopped this worker.");
+        }
+    }
+
+    private void after(Actor actor, Session session, boolean keepsWrites) {
+        List<Change> changes = journal.changesBy(Stream.concat(Stream.of(setUp), actors.stream())
+                .flatMap(each -> each.sessions.stream())
+                .flatMap(each -> each.open.stream())
+                .toList());
         if (!changes.isEmpty()) {
-            actor.commits.add(new Actor.Commit(List.copyOf(open), changes, actor.steps.size()));
+            actor.commits.add(new Actor.Commit(List.copyOf(session.open), changes, actor.steps.size()));
         }
         if (!session.hasTransaction()) {
-            open.clear();
+            if (keepsWrites) {
+                session.writes.stream()
+                        .filter(each -> journal.isInvisible(each, changes))
+                        .forEach(actor.invisible::add);
+            }
+            session.open.clear();
+            session.writes.clear();
         }
-    }
-
-    private void requireNoChange() {
-        noteUnwatchedChange();
-        Inconclusive found = problem;
-        if (found != null) {
-            problem = null;
-            throw found;
-        }
-    }
-
-    private void noteUnwatchedChange() {
-        List<Change> unwatched = changes();
-        // Another application may have enqueued a job, which the test must not delete.
-        removesJobs &= unwatched.stream()
-                .noneMatch(each ->
-                        each.table().equals(observer.jobs()) && !each.key().equals(job));
-        unwatched.stream()
-                .findFirst()
-                .ifPresent(
-                        change -> note(
-                                new Inconclusive(
-                                        "A connection that is not watched has changed " + change.describe()
-                                                + ". Wrap each DataSource that is no bean with watch(…), and let no other test or application use this database.")));
-    }
-
-    private List<Change> changes() {
-        try {
-            return job.isEmpty() ? List.of() : observer.changes(comparesAll);
-        } catch (SQLException e) {
-            note(new Inconclusive(String.valueOf(e.getMessage()), e));
-            return List.of();
-        }
-    }
-
-    private void note(@Nullable Inconclusive found) {
-        problem = problem == null ? found : problem;
     }
 
     private boolean isOverdue(long start) {

@@ -9,6 +9,7 @@ record Scenario(
         String table,
         String lease,
         List<String> ignored,
+        List<String> epochTables,
         Takeover.Action enqueue,
         Takeover.Action worker,
         Takeover.Action successor,
@@ -16,4 +17,14 @@ record Scenario(
         Optional<Takeover.Action> cancel,
         Optional<String> expiry,
         boolean mayRunAgain,
-        Duration timeout) {}
+        boolean undoes,
+        Duration timeout) {
+
+    boolean ignores(Table other) {
+        return ignored.stream().anyMatch(other::isNamed);
+    }
+
+    boolean hasEpochPredicate(Table other) {
+        return epochTables.stream().anyMatch(other::isNamed);
+    }
+}

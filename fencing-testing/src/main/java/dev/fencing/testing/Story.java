@@ -1,7 +1,6 @@
 package dev.fencing.testing;
 
 import java.util.List;
-import java.util.Locale;
 
 /** The order of events in one round, as a failure shows it. */
 final class Story {
@@ -10,6 +9,12 @@ final class Story {
     private static final int MOST_ROWS = 4;
 
     private final StringBuilder text = new StringBuilder();
+
+    private final Table jobs;
+
+    Story(Table jobs) {
+        this.jobs = jobs;
+    }
 
     void add(String who, String what) {
         text.append("\n  ").append(who).append(" ".repeat(10 - who.length())).append(what);
@@ -21,7 +26,10 @@ final class Story {
     }
 
     void add(String who, String verb, List<Change> changes) {
-        changes.stream().limit(MOST_ROWS).forEach(each -> add(who, verb + " " + each.describe()));
+        changes.stream()
+                .limit(MOST_ROWS)
+                .forEach(
+                        each -> add(who, verb + " " + each.describe(each.table().equals(jobs))));
         if (changes.size() > MOST_ROWS) {
             add(who, verb + " " + (changes.size() - MOST_ROWS) + " more rows");
         }
@@ -33,11 +41,8 @@ final class Story {
     void addStale(Actor.Commit commit) {
         List<Step> all = commit.steps().stream().filter(Step::isStatement).toList();
         List<Step> writes = all.stream()
-                .filter(step -> !step.sql().regionMatches(true, 0, "SELECT", 0, 6)
-                        && commit.changes().stream()
-                                .anyMatch(each -> step.sql()
-                                        .toLowerCase(Locale.ROOT)
-                                        .contains(each.table().name().toLowerCase(Locale.ROOT))))
+                .filter(step ->
+                        !step.isSelect() && commit.changes().stream().anyMatch(each -> step.names(each.table())))
                 .toList();
         (writes.isEmpty() ? all : writes)
                 .stream().distinct().limit(MOST_STATEMENTS).forEach(step -> add("A", "ran ", step));

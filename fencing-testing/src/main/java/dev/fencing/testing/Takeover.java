@@ -3,6 +3,7 @@ package dev.fencing.testing;
 import java.lang.annotation.Annotation;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import javax.sql.DataSource;
 
 /**
@@ -12,13 +13,14 @@ import javax.sql.DataSource;
  * <pre>{@code
  * takeover.of("outbox_job", "locked_at")
  *         .enqueue(() -> orders.place("tea"))
+ *         .undoing()
  *         .worker(poller::poll)
  *         .reaper(poller::reap)
  *         .verify();
  * }</pre>
  *
  * <p>In a Spring test, {@link EnableTakeover} provides this object as a bean. Otherwise, create one, and give your code
- * the results of {@link #watch} and {@link #follow}.
+ * the results of {@link #watch} and {@link #follow(Executor)}.
  */
 public final class Takeover {
 
@@ -48,6 +50,11 @@ public final class Takeover {
                 Actor.current().<Executor>map(actor -> actor).orElse(executor).execute(task);
     }
 
+    /** As {@link #follow(Executor)}, for code that needs an {@code ExecutorService}. */
+    public ExecutorService follow(ExecutorService executor) {
+        return new FollowedExecutor(executor);
+    }
+
     /**
      * Begins the test of a job table. The lease column is the one that each claim sets, such as an expiry time or a
      * heartbeat.
@@ -65,12 +72,17 @@ public final class Takeover {
         String lease = element(declaration, "ClaimTable", "leaseColumn")
                 .orElseThrow(() -> new IllegalArgumentException(declaration.getName()
                         + " does not have exactly one @ClaimTable. Pass the table and its lease column instead."));
-        return of(
-                element(declaration, "ClaimTable", "value")
-                        .or(() -> element(declaration, "Table", "name"))
-                        .or(() -> element(declaration, "Table", "value"))
-                        .orElseGet(() -> declaration.getSimpleName().replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_")),
-                lease);
+        return of(element(declaration, "ClaimTable", "value").orElseGet(() -> tableOf(declaration)), lease);
+    }
+
+    /** Returns the table that an entity has under Boot's naming strategy. */
+    static String tableOf(Class<?> entity) {
+        return element(entity, "Table", "name")
+                .or(() -> element(entity, "Table", "value"))
+                .or(() -> element(entity, "TableName", "value"))
+                .orElseGet(() -> element(entity, "Entity", "name")
+                        .orElse(entity.getSimpleName())
+                        .replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_"));
     }
 
     Watcher watcher() {

@@ -13,6 +13,7 @@ public final class TakeoverCheck {
     private final String table;
     private final String lease;
     private final Set<String> ignored = new LinkedHashSet<>();
+    private final Set<String> epochTables = new LinkedHashSet<>();
     private Optional<Takeover.Action> enqueue = Optional.empty();
     private Optional<Takeover.Action> worker = Optional.empty();
     private Optional<Takeover.Action> successor = Optional.empty();
@@ -20,6 +21,7 @@ public final class TakeoverCheck {
     private Optional<Takeover.Action> cancel = Optional.empty();
     private Optional<String> expiry = Optional.empty();
     private boolean mayRunAgain;
+    private boolean undoes;
     private Duration timeout = Duration.ofSeconds(20);
 
     TakeoverCheck(Watcher watcher, String table, String lease) {
@@ -34,6 +36,15 @@ public final class TakeoverCheck {
      */
     public TakeoverCheck enqueue(Takeover.Action oneJob) {
         enqueue = Optional.of(oneJob);
+        return this;
+    }
+
+    /**
+     * Undoes the changes of each replay, including those of {@link #enqueue}, in all tables that are not ignored. The
+     * test is inconclusive if it cannot restore a row exactly, or if it notices another writer.
+     */
+    public TakeoverCheck undoing() {
+        undoes = true;
         return this;
     }
 
@@ -73,6 +84,27 @@ public final class TakeoverCheck {
         return this;
     }
 
+    /**
+     * Names the tables whose rows store the epoch of their last writer. A stale worker may write such a row until its
+     * successor has written it, or has finished.
+     *
+     * @param tables each is the name of a table, or a class with {@code @FencedTable}
+     * @throws IllegalArgumentException if one is neither, or if a class declares no table with {@code Fence.EPOCH}
+     */
+    public TakeoverCheck epochPredicate(Object... tables) {
+        for (Object each : tables) {
+            if (each instanceof String name) {
+                epochTables.add(name);
+            } else if (each instanceof Class<?> type) {
+                epochTables.addAll(FencedTables.of(type));
+            } else {
+                throw new IllegalArgumentException(
+                        "Pass the name of a table, or a class with @FencedTable, instead of " + each + ".");
+            }
+        }
+        return this;
+    }
+
     /** Allows the round to throw, and to leave a job to claim, as a failed or a recurring one does. */
     public TakeoverCheck mayRunAgain() {
         mayRunAgain = true;
@@ -102,6 +134,7 @@ public final class TakeoverCheck {
                         table,
                         lease,
                         List.copyOf(ignored),
+                        List.copyOf(epochTables),
                         enqueue.get(),
                         worker.get(),
                         successor.orElse(worker.get()),
@@ -109,6 +142,7 @@ public final class TakeoverCheck {
                         cancel,
                         expiry,
                         mayRunAgain,
+                        undoes,
                         timeout));
         System.out.println(covered);
         return covered;
