@@ -209,7 +209,8 @@ public record SurveyedJobTable(
 
         return Stream.of("test it (see the page takeover-test): takeover.of("
                         + Survey.quoted(table.name().toString()) + ", "
-                        + Survey.quoted(table.leaseColumn()) + ").enqueue(() -> …)" + testCalls + ".verify();")
+                        + Survey.quoted(table.leaseColumn()) + ").enqueue(() -> …).undoing()" + testCalls
+                        + ".verify();")
                 .filter(any -> table.hasLease() && takeover != InferredTable.Takeover.ROW_STAYS_LOCKED);
     }
 
