@@ -14,6 +14,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,8 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -113,10 +115,30 @@ final class SourceParser {
     }
 
     private List<Parsed> parseAll(List<JavaFile> files, boolean defer) {
-        List<CompletableFuture<Parsed>> results = files.stream()
-                .map(file -> CompletableFuture.supplyAsync(() -> parsed(file, defer), THREADS))
+        // Unlike a CompletableFuture, a FutureTask needs no memory to record its failure.
+        List<FutureTask<Parsed>> tasks = files.stream()
+                .map(file -> new FutureTask<>(() -> parsed(file, defer)))
                 .toList();
-        return results.stream().map(CompletableFuture::join).toList();
+        try {
+            tasks.forEach(THREADS::execute);
+            List<Parsed> results = new ArrayList<>();
+            for (FutureTask<Parsed> task : tasks) {
+                results.add(task.get());
+            }
+            return results;
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof OutOfMemoryError exhausted) {
+                throw exhausted;
+            }
+            throw new IllegalStateException(failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("The check was interrupted.", interrupted);
+        } finally {
+            for (FutureTask<Parsed> task : tasks) {
+                task.cancel(false);
+            }
+        }
     }
 
     /** The threads end when they are idle, so they keep neither the JVM nor the plugin's class loader alive. */
@@ -155,6 +177,9 @@ final class SourceParser {
             return refused.orElseThrow();
         } catch (StackOverflowError e) {
             return new Parsed.Unreadable(0, "it nests too deeply");
+        } catch (OutOfMemoryError exhausted) {
+            // The file is not at fault, and a finding could be accepted in a baseline.
+            throw exhausted;
         } catch (RuntimeException | Error e) {
             return new Parsed.Unreadable(0, "the parser failed with " + e);
         }

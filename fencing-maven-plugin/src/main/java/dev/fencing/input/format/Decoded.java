@@ -17,7 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.OptionalInt;
 
 /**
- * The decoded text of a file. A large file's text is kept outside the heap, in a memory-mapped temporary file.
+ * The decoded text of a file. A large file's text is kept outside the heap, in a memory-mapped temporary file, if one
+ * can be written.
  *
  * @param malformed the position in the text of the first undecodable byte, if any; such bytes become U+FFFD
  */
@@ -32,18 +33,32 @@ record Decoded(Chars text, OptionalInt malformed) {
 
     /** Decodes a file into text, starting at the channel's current position. */
     static Decoded of(FileChannel file, Charset encoding) throws IOException {
-        if (file.size() <= MAX_BYTES_ON_HEAP) {
-            // Decoding in one call is much faster, but does not tell a replaced byte from a U+FFFD in the file.
-            long start = file.position();
-            String whole = new String(Channels.newInputStream(file).readAllBytes(), encoding);
-            if (whole.indexOf('\uFFFD') < 0) {
-                return new Decoded(Chars.of(whole), OptionalInt.empty());
+        long start = file.position();
+        if (file.size() > MAX_BYTES_ON_HEAP) {
+            try {
+                return inTemporaryFile(file, encoding);
+            } catch (IOException unusable) {
+                // In a container, java.io.tmpdir may be missing, full or read-only.
+                file.position(start);
             }
-            file.position(start);
-            CharArrayWriter text = new CharArrayWriter((int) file.size());
-            OptionalInt malformed = decode(file, encoding, block -> text.write(block.array(), 0, block.limit()));
-            return new Decoded(Chars.of(text.toString()), malformed);
         }
+        return onHeap(file, encoding);
+    }
+
+    private static Decoded onHeap(FileChannel file, Charset encoding) throws IOException {
+        // Decoding in one call is much faster, but does not tell a replaced byte from a U+FFFD in the file.
+        long start = file.position();
+        String whole = new String(Channels.newInputStream(file).readAllBytes(), encoding);
+        if (whole.indexOf('\uFFFD') < 0) {
+            return new Decoded(Chars.of(whole), OptionalInt.empty());
+        }
+        file.position(start);
+        CharArrayWriter text = new CharArrayWriter((int) file.size());
+        OptionalInt malformed = decode(file, encoding, block -> text.write(block.array(), 0, block.limit()));
+        return new Decoded(Chars.of(text.toString()), malformed);
+    }
+
+    private static Decoded inTemporaryFile(FileChannel file, Charset encoding) throws IOException {
         // The memory mapping stays valid after the channel is closed. The temporary file's disk space is freed when the
         // text is garbage collected.
         try (FileChannel spill = FileChannel.open(
@@ -63,8 +78,6 @@ record Decoded(Chars text, OptionalInt malformed) {
                             .order(ByteOrder.nativeOrder())
                             .asCharBuffer()),
                     malformed);
-        } catch (IOException e) {
-            throw new IOException("decoding it into the folder java.io.tmpdir failed (" + e.getMessage() + ")", e);
         }
     }
 
