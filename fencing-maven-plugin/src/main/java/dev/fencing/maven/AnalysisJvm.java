@@ -49,6 +49,8 @@ final class AnalysisJvm {
 
     /** Returns the analysis of a session. The first goal that asks decides whether it has a process. */
     static Analysis of(MavenSession session, PluginDescriptor plugin, boolean fork, Log log) {
+        // Eclipse runs a goal at every save if the POM overrides the plugin's lifecycle mapping.
+        boolean forks = fork && !session.getUserProperties().containsKey("m2e.version");
         synchronized (session.getRequest()) {
             return SessionState.of(
                     session,
@@ -56,7 +58,7 @@ final class AnalysisJvm {
                     () -> new Analysis(SessionState.of(
                             session,
                             "process " + plugin.getVersion(),
-                            () -> fork ? start(session, plugin, log) : Optional.empty())));
+                            () -> forks ? start(session, plugin, log) : Optional.empty())));
         }
     }
 

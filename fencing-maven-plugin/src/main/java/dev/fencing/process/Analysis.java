@@ -14,6 +14,9 @@ public final class Analysis {
     private final Optional<BiFunction<byte[], Consumer<String>, Optional<byte[]>>> process;
     private final Map<String, BuildRun> runs = new ConcurrentHashMap<>();
 
+    /** The last check for each key, to be repeated if its process has ended in the meantime. */
+    private final Map<String, Request.Check> checks = new ConcurrentHashMap<>();
+
     public Analysis(Optional<BiFunction<byte[], Consumer<String>, Optional<byte[]>>> process) {
         this.process = process;
     }
@@ -32,8 +35,25 @@ public final class Analysis {
      *
      * @throws ConfigurationException also if the process is lost
      */
-    @SuppressWarnings("unchecked") // The process has run this very request.
     public <R> R run(Request<R> request, Consumer<String> log) {
+        if (request instanceof Request.Check check) {
+            checks.put(check.key(), check);
+        }
+        try {
+            return runOnce(request, log);
+        } catch (MissingCheckException missing) {
+            Request.Check check = checks.get(String.valueOf(missing.getMessage()));
+            if (check == null) {
+                throw new IllegalStateException(
+                        "An internal error stopped Fencing: please report this stack trace.", missing);
+            }
+            runOnce(check, log);
+            return runOnce(request, log);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // The process has run this very request.
+    private <R> R runOnce(Request<R> request, Consumer<String> log) {
         Optional<Object> reply = process.flatMap(other -> other.apply(Values.encode(request), log))
                 .map(Values::decode);
         if (reply.isEmpty()) {

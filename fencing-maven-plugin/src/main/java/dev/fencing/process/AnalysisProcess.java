@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 /**
  * A process that answers encoded requests, one at a time. It is used through an interface of the JDK, because the
  * modules of a build can load the plugin separately. The reply is empty if the process could not start. Once a started
- * process is lost, every request fails.
+ * process is lost, every request fails. One that has ended because it was idle is started again, without its kept
+ * checks.
  */
 public final class AnalysisProcess implements BiFunction<byte[], Consumer<String>, Optional<byte[]>> {
 
@@ -23,14 +24,15 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
     private static final int EXIT_SECONDS = 10;
     private static final int MAX_OUTPUT = 2_000;
 
-    private final Process process;
+    private final ProcessBuilder command;
     private final Duration maxSilence;
     private final Consumer<String> cannotStart;
-    private final BlockingQueue<Frame> frames = new LinkedBlockingQueue<>();
 
     /** The beginning of what the JVM itself has printed. */
     private final AtomicReference<String> output = new AtomicReference<>("");
 
+    private volatile Process process;
+    private BlockingQueue<Frame> frames;
     private boolean hasStarted;
     private boolean isAbandoned;
     private volatile Optional<String> failure = Optional.empty();
@@ -43,19 +45,24 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
      */
     public AnalysisProcess(ProcessBuilder command, Duration maxSilence, Consumer<String> cannotStart)
             throws IOException {
-        this.process = command.redirectErrorStream(true).start();
+        this.command = command.redirectErrorStream(true);
         this.maxSilence = maxSilence;
         this.cannotStart = cannotStart;
-        inBackground("fencing-replies", this::readFrames);
+        start();
     }
 
     @Override
     public synchronized Optional<byte[]> apply(byte[] request, Consumer<String> log) {
         if (failure.isEmpty() && !isAbandoned) {
-            // A write blocks for ever if the process hangs.
-            inBackground("fencing-request", () -> write(request));
             try {
-                return Optional.of(awaitReply(log));
+                Optional<byte[]> reply = ask(request, log);
+                if (reply.isEmpty()) {
+                    process.destroyForcibly();
+                    hasStarted = false;
+                    start();
+                    reply = ask(request, log);
+                }
+                return Optional.of(reply.orElseThrow(() -> new IOException("has not received the request")));
             } catch (IOException lost) {
                 process.destroyForcibly();
                 if (hasStarted) {
@@ -94,7 +101,19 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
         thread.start();
     }
 
-    private byte[] awaitReply(Consumer<String> log) throws IOException, InterruptedException {
+    private void start() throws IOException {
+        Process started = command.start();
+        BlockingQueue<Frame> received = new LinkedBlockingQueue<>();
+        process = started;
+        frames = received;
+        inBackground("fencing-replies", () -> readFrames(started, received));
+    }
+
+    /** Returns the reply, or empty if the process has ended because it was idle. */
+    private Optional<byte[]> ask(byte[] request, Consumer<String> log) throws IOException, InterruptedException {
+        Process asked = process;
+        // A write blocks for ever if the process hangs.
+        inBackground("fencing-request", () -> write(asked, request));
         // Missed heartbeats are counted, because a clock would go on while the whole build is suspended.
         int missed = 0;
         while (missed * HEARTBEAT_MILLIS < maxSilence.toMillis()) {
@@ -114,7 +133,9 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
             hasStarted = true;
             missed = 0;
             if (frame.kind() == Frame.Kind.REPLY) {
-                return frame.content();
+                return Optional.of(frame.content());
+            } else if (frame.kind() == Frame.Kind.IDLE) {
+                return Optional.empty();
             } else if (frame.kind() == Frame.Kind.LOG) {
                 log.accept(new String(frame.content(), StandardCharsets.UTF_8));
             }
@@ -122,7 +143,7 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
         throw new IOException("has not responded for " + maxSilence.toSeconds() + " seconds");
     }
 
-    private void write(byte[] request) {
+    private static void write(Process process, byte[] request) {
         try {
             DataOutputStream in = new DataOutputStream(process.getOutputStream());
             in.writeInt(request.length);
@@ -133,7 +154,7 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
         }
     }
 
-    private void readFrames() {
+    private void readFrames(Process process, BlockingQueue<Frame> frames) {
         try {
             Frame.read(process.getInputStream(), frames::add, this::remember);
         } catch (IOException closed) {

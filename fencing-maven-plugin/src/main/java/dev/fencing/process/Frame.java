@@ -29,6 +29,8 @@ record Frame(Kind kind, byte[] content) {
         HEARTBEAT,
         LOG,
         REPLY,
+        /** The process ends for lack of requests. It has not begun any that is on its way. */
+        IDLE,
         /** Never sent: the reader has reached the end of the stream. */
         END
     }

@@ -15,7 +15,6 @@ import dev.fencing.source.SourceDeclarations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -38,7 +37,11 @@ public sealed interface Request<R> {
      */
     record Context(Map<String, BuildRun> runs, Consumer<String> output) {
         BuildRun run(String key) {
-            return Objects.requireNonNull(runs.get(key), key);
+            BuildRun run = runs.get(key);
+            if (run == null) {
+                throw new MissingCheckException(key);
+            }
+            return run;
         }
     }
 
@@ -65,6 +68,9 @@ public sealed interface Request<R> {
     record HasResult(String key, ModuleConfig module, boolean mayHaveChanged) implements Request<Boolean> {
         @Override
         public Boolean run(Context context) {
+            if (!context.runs().containsKey(key)) {
+                return false;
+            }
             return mayHaveChanged
                     ? context.run(key).isCurrent(module)
                     : context.run(key).has(module.name());

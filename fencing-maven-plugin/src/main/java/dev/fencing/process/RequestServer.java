@@ -10,9 +10,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /** The inside of an {@link AnalysisProcess}. It answers the requests on standard input, one at a time. */
 public final class RequestServer {
+
+    /** How long the process waits for a request, at least. */
+    private static final long MIN_IDLE_MILLIS = 30_000;
+
+    /**
+     * It waits this many times as long as its longest request took, so that repeating a check adds little to a build.
+     */
+    private static final long IDLE_FACTOR = 10;
 
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
     private final BlockingQueue<byte[]> requests = new LinkedBlockingQueue<>();
@@ -21,13 +30,30 @@ public final class RequestServer {
 
     private RequestServer() {}
 
-    /** Never returns. The JVM ends with its standard input, which the system closes even if Maven is killed. */
+    /**
+     * Never returns. The JVM ends with its standard input, which the system closes even if Maven is killed. It also
+     * ends when it is idle, because a host such as an IDE may never report the end of a build.
+     */
     public static void serve() throws InterruptedException {
         RequestServer server = new RequestServer();
         AnalysisProcess.inBackground("fencing-requests", server::readRequests);
         AnalysisProcess.inBackground("fencing-heartbeat", server::sendHeartbeats);
+        server.answerUntilIdle();
+        server.send(new Frame(Frame.Kind.IDLE).lines());
+        Runtime.getRuntime().halt(0);
+    }
+
+    private void answerUntilIdle() throws InterruptedException {
+        long idleMillis = MIN_IDLE_MILLIS;
         while (true) {
-            server.send(new Frame(Frame.Kind.REPLY, server.answer(server.requests.take())).lines());
+            // Only tests set the property.
+            byte[] request = requests.poll(Long.getLong("fencing.idleMillis", idleMillis), TimeUnit.MILLISECONDS);
+            if (request == null) {
+                return;
+            }
+            long start = System.nanoTime();
+            send(new Frame(Frame.Kind.REPLY, answer(request)).lines());
+            idleMillis = Math.max(idleMillis, IDLE_FACTOR * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
         }
     }
 

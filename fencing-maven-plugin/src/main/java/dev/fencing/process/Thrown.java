@@ -11,6 +11,7 @@ record Thrown(Kind kind, String message) {
     enum Kind {
         CONFIGURATION,
         DECLARATION,
+        MISSING_CHECK,
         INTERNAL
     }
 
@@ -20,6 +21,9 @@ record Thrown(Kind kind, String message) {
         }
         if (thrown instanceof DeclarationException) {
             return new Thrown(Kind.DECLARATION, String.valueOf(thrown.getMessage()));
+        }
+        if (thrown instanceof MissingCheckException) {
+            return new Thrown(Kind.MISSING_CHECK, String.valueOf(thrown.getMessage()));
         }
         if (thrown instanceof OutOfMemoryError) {
             return new Thrown(Kind.CONFIGURATION, "The check exceeds the heap limit. Raise -Xmx in MAVEN_OPTS.");
@@ -34,6 +38,7 @@ record Thrown(Kind kind, String message) {
         return switch (kind) {
             case CONFIGURATION -> new ConfigurationException(message);
             case DECLARATION -> new DeclarationException(message);
+            case MISSING_CHECK -> new MissingCheckException(message);
             case INTERNAL -> new IllegalStateException(message);
         };
     }

@@ -90,7 +90,10 @@ final class AnalysisJvmTest {
                 .hasMessageContaining("'missing.sql', which does not exist");
         assertThatThrownBy(() -> there.run(new Request.RequireSomething("unknown")))
                 .hasMessageContaining("An internal error")
-                .hasMessageContaining("NullPointerException");
+                .hasRootCauseMessage("unknown");
+        assertThatThrownBy(() -> there.run(new Request.GetVerdict("key", "unknown", FailOn.ERROR)))
+                .hasMessageContaining("An internal error")
+                .hasMessageContaining("BuildRun");
         assertThat(warnings).isEmpty();
     }
 
@@ -101,6 +104,49 @@ final class AnalysisJvmTest {
 
         assertThatThrownBy(() -> small.run(check("big.sql")))
                 .hasMessageMatching("The check exceeds the heap limit of 1\\d MB.*MAVEN_OPTS.*");
+    }
+
+    @Test
+    void aFullHeapIsNotBlamedOnTheSyntax() throws IOException {
+        Files.writeString(
+                folder.resolve("Big.java"),
+                "class Big { String sql = \"UPDATE stock SET n = 0\"; int[] a = {" + "1,".repeat(120_000) + "}; }");
+        Analysis small = start(command("-Xmx32m"));
+
+        assertThatThrownBy(() -> small.run(check("Big.java"))).hasMessageContainingAll("heap limit", "-Xmx");
+    }
+
+    @Test
+    void aLargeFileIsCheckedWithoutATemporaryFolder() throws IOException {
+        Files.writeString(folder.resolve("big.sql"), "SELECT 1;\n".repeat(30_000) + "UPDATE stock SET n = 0;");
+        Properties system = (Properties) System.getProperties().clone();
+        system.setProperty("java.io.tmpdir", "missing");
+        ProcessBuilder command = AnalysisJvm.command(System.getProperty("java.class.path", ""), List.of(), system);
+        Analysis analysis = start(command.directory(folder.toFile()));
+        Request.Check check = check("big.sql");
+
+        assertThat(command.command()).contains("-Djava.io.tmpdir=missing");
+        assertThat(analysis.run(check)).isTrue();
+        assertThat(analysis.run(verdict(check)).failure()).contains("1 error (1 MissingEpochPredicate)");
+    }
+
+    @Test
+    void anIdleProcessEndsAndALaterRequestStillGetsItsAnswer() throws Exception {
+        Files.writeString(folder.resolve("clear.sql"), "UPDATE stock SET n = 0;");
+        ProcessBuilder command = command();
+        command.command().add(1, "-Dfencing.idleMillis=3000");
+        Request.Check check = check("clear.sql");
+        Analysis analysis = start(command);
+        assertThat(analysis.run(check)).isTrue();
+        ProcessHandle child = children().get(0);
+
+        assertThat(child.onExit().get().isAlive()).isFalse();
+
+        assertThat(analysis.run(new Request.HasResult("key", check.modules().get(0), true)))
+                .isFalse();
+        assertThat(analysis.run(verdict(check)).failure()).contains("1 error (1 MissingEpochPredicate)");
+        assertThat(warnings).isEmpty();
+        assertThat(started.get(0).end()).isEmpty();
     }
 
     @Test
@@ -181,6 +227,10 @@ final class AnalysisJvmTest {
     private static void awaitStart(Analysis analysis) {
         assertThat(analysis.run(new Request.CheckGenerated(List.of(), List.of())))
                 .isEmpty();
+    }
+
+    private static Request.GetVerdict verdict(Request.Check check) {
+        return new Request.GetVerdict(check.key(), check.modules().get(0).name(), FailOn.ERROR);
     }
 
     private Request.Check check(String path) {
