@@ -42,4 +42,5 @@ assert log.contains('13 errors (') && log.contains('14 findings (')
 
 def junit = new groovy.xml.XmlParser().parse(new File(basedir, 'junit.xml'))
 assert junit.testcase.failure.size() == expected.size()
+assert junit.testcase.every { it.failure.size() <= 1 }
 return true

@@ -2,6 +2,7 @@ package dev.fencing.report;
 
 import dev.fencing.rule.Rule;
 import java.io.StringWriter;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,7 +12,10 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/** Writes JUnit XML for CI servers: one test case per file, one failure per finding. */
+/**
+ * Writes JUnit XML for CI servers: a test case for each finding, because some show only the first failure of a case,
+ * and one for each file whose writes have none.
+ */
 public final class JUnitReport {
 
     private JUnitReport() {}
@@ -34,12 +38,12 @@ public final class JUnitReport {
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeStartElement("testsuite");
             xml.writeAttribute("name", "fencing");
+            int failures = files.values().stream().mapToInt(List::size).sum();
+            long passed = files.values().stream().filter(List::isEmpty).count();
             xml.writeAttribute(
-                    "tests", Integer.toString(files.size() + report.unchecked().size()));
-            xml.writeAttribute(
-                    "failures",
-                    Long.toString(
-                            files.values().stream().filter(f -> !f.isEmpty()).count()));
+                    "tests",
+                    Long.toString(failures + passed + report.unchecked().size()));
+            xml.writeAttribute("failures", Integer.toString(failures));
             for (Map.Entry<String, List<Failure>> file : files.entrySet()) {
                 file(xml, file.getKey(), file.getValue());
             }
@@ -71,15 +75,21 @@ public final class JUnitReport {
     }
 
     private static void file(XMLStreamWriter xml, String path, List<Failure> findings) throws XMLStreamException {
-        startTestCase(xml, path);
+        if (findings.isEmpty()) {
+            startTestCase(xml, path);
+            xml.writeEndElement();
+        }
+        // Servers merge cases of the same name, and follow a name from build to build. So it has a number and no line.
+        Map<Rule, Integer> counts = new EnumMap<>(Rule.class);
         for (Failure finding : findings) {
+            startTestCase(xml, path + " " + finding.rule().id() + " #" + counts.merge(finding.rule(), 1, Integer::sum));
             xml.writeStartElement("failure");
             xml.writeAttribute("type", finding.rule().id());
             xml.writeAttribute("message", finding.message());
             xml.writeCharacters(finding.position() + ": " + finding.message());
             xml.writeEndElement();
+            xml.writeEndElement();
         }
-        xml.writeEndElement();
     }
 
     private static void startTestCase(XMLStreamWriter xml, String name) throws XMLStreamException {
