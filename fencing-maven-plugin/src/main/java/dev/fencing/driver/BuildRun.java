@@ -12,6 +12,7 @@ import dev.fencing.driver.read.InputState;
 import dev.fencing.driver.read.KotlinFiles;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.Program;
+import dev.fencing.driver.verdict.BaselinePaths;
 import dev.fencing.driver.verdict.BuildView;
 import dev.fencing.driver.verdict.CheckedModule;
 import dev.fencing.driver.verdict.Selection;
@@ -73,7 +74,8 @@ public final class BuildRun {
         return run;
     }
 
-    private void suppress(List<CheckedModule> modules, Baseline baseline, Explanations explanations) {
+    private void suppress(List<CheckedModule> modules, Baseline stored, Explanations explanations) {
+        Baseline baseline = BaselinePaths.spelledAsIn(modules, stored);
         BuildView view = new BuildView(modules, baseline);
         Report together = CheckedModule.together(modules).suppressing(baseline, view);
         List<CheckedModule> selected =

@@ -109,13 +109,20 @@ public final class PomInputs {
         for (Resource resource : all) {
             directories.add(new ResourceDirectory(
                     folder(pom).resolve(resource.getDirectory()).normalize(),
-                    Objects.requireNonNullElse(resource.getTargetPath(), "")
-                            .replaceAll("^.*target/classes/?|^\\./?|/$", ""),
+                    targetPath(
+                            Objects.requireNonNullElse(resource.getTargetPath(), ""),
+                            Objects.requireNonNullElse(pom.getBuild().getOutputDirectory(), "target/classes")),
                     resource.getIncludes().stream().map(Glob::new).toList(),
                     resource.getExcludes().stream().map(Glob::new).toList(),
                     resource.isFiltering() ? Optional.of(tokens) : Optional.empty()));
         }
         return directories;
+    }
+
+    /** Returns the class path folder for a target path, which may be absolute, and may mix both separators. */
+    static String targetPath(String configured, String outputDirectory) {
+        String output = Pattern.quote(outputDirectory.replace('\\', '/'));
+        return configured.replace('\\', '/').replaceAll("^(?:" + output + "|.*target/classes)(?:/|$)|^\\./?|/$", "");
     }
 
     /** Returns the settings of each execution of a tool's plugin, which can also be given as properties. */

@@ -12,6 +12,7 @@ import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.Outputs;
 import dev.fencing.driver.read.Baselines;
+import dev.fencing.driver.verdict.BaselinePaths;
 import dev.fencing.driver.verdict.BuildView;
 import dev.fencing.driver.verdict.CheckedModule;
 import dev.fencing.report.AcceptedFindings;
@@ -62,7 +63,8 @@ public final class BaselineRun {
                 .filter(each -> Baselines.target(each.config()).equals(file) || !each.isSelected())
                 .toList());
         Report selected = CheckedModule.together(own);
-        Baseline before = Baselines.read(file, own.get(0).config().frontEnd());
+        Baseline before = BaselinePaths.spelledAsIn(
+                all, Baselines.read(file, own.get(0).config().frontEnd()));
         BuildView view = new BuildView(all, before);
         Predicate<BaselineEntry> owned = view.ownedBy(own);
         // An old entry can accept more than today's findings, so it is replaced rather than converted.
@@ -104,7 +106,7 @@ public final class BaselineRun {
             Stream.concat(modules.keySet().stream(), all.stream().map(each -> Baselines.target(each.config())))
                     .distinct()
                     .filter(Files::exists)
-                    .forEach(file -> files.put(file, Baselines.readMerged(file)));
+                    .forEach(file -> files.put(file, BaselinePaths.spelledAsIn(all, Baselines.readMerged(file))));
             // An entry must not move to a finding that another module's baseline accepts.
             Baseline current = files.values().stream()
                     .reduce(Baseline.empty(), Baseline::or)
