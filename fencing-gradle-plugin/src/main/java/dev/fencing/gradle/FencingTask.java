@@ -44,8 +44,8 @@ public abstract class FencingTask extends DefaultTask {
 
     private static final String JAR = "fencing-cli.jar";
 
-    /** The exit code of the command line for findings. */
-    private static final int FINDINGS = 1;
+    /** The exit code of that process for findings. A JVM that crashes or cannot start exits with 1. */
+    private static final int FINDINGS = 10;
 
     @Input
     public abstract Property<String> getCommand();

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs a task of the Gradle plugin, which bundles this jar. The request is a properties file on standard input, and is
- * no supported format. The exit codes are the command line's, and standard error gets only the reason for a failure.
+ * no supported format. It returns the command line's codes, and standard error gets only the reason for a failure.
  */
 record GradleCommand(GradleBuild build, Terminal terminal) {
 
@@ -51,6 +51,8 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
             terminal.err().println(wrong.inGradle());
         } catch (DeclarationException wrong) {
             terminal.err().println(wrong.getMessage());
+        } catch (OutOfMemoryError exhausted) {
+            terminal.err().println("The run exceeds the heap limit. Raise fencing.maxHeapSize.");
         } catch (IOException | RuntimeException | Error crash) {
             terminal.err().println("An internal error stopped Fencing: please report this stack trace.");
             crash.printStackTrace(terminal.err());

@@ -30,12 +30,32 @@ public final class Main implements Callable<Integer> {
     static final int FINDINGS = 1;
     static final int FAILED = 2;
 
+    /**
+     * The code for findings in a process that Fencing starts, because a JVM that crashes or cannot start exits with 1.
+     */
+    static final int FINDINGS_OF_CHILD = 10;
+
     private Main() {}
 
     /** Runs a command and exits with 0 if it is clean, 1 if there are findings, and 2 if it could not be completed. */
     public static void main(String[] arguments) {
-        System.exit(TunedJvm.run(arguments)
-                .orElseGet(() -> run(Path.of("").toAbsolutePath(), Terminal.ofSystem(), arguments)));
+        runAndExit(FINDINGS, () -> TunedJvm.run(arguments).orElseGet(() -> runInThisJvm(arguments)));
+    }
+
+    static int runInThisJvm(String[] arguments) {
+        return run(Path.of("").toAbsolutePath(), Terminal.ofSystem(), ExpandedExcludes.restore(arguments));
+    }
+
+    /** Exits with a command's code, even if the heap is too full to report a failure. */
+    static void runAndExit(int codeForFindings, Callable<Integer> command) {
+        int code = FAILED;
+        try {
+            code = command.call();
+        } catch (Exception | Error crash) {
+            code = fail(crash, Terminal.ofSystem());
+        } finally {
+            System.exit(code == FINDINGS ? codeForFindings : code);
+        }
     }
 
     /** Runs a command with {@code folder} as the working directory, and returns the exit code. */

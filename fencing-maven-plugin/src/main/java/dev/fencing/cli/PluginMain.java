@@ -20,7 +20,7 @@ public final class PluginMain {
         } else {
             Properties request = new Properties();
             request.load(System.in);
-            System.exit(GradleCommand.run(request, Terminal.ofSystem()));
+            Main.runAndExit(Main.FINDINGS_OF_CHILD, () -> GradleCommand.run(request, Terminal.ofSystem()));
         }
     }
 }

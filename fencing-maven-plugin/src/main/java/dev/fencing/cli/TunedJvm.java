@@ -32,6 +32,11 @@ public final class TunedJvm {
 
     private TunedJvm() {}
 
+    /** The entry point of the other JVM. */
+    public static void main(String[] arguments) {
+        Main.runAndExit(Main.FINDINGS_OF_CHILD, () -> Main.runInThisJvm(arguments));
+    }
+
     /** Returns the options for this machine. */
     public static List<String> options() {
         List<String> options = new ArrayList<>(OPTIONS);
@@ -58,15 +63,25 @@ public final class TunedJvm {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options());
         command.addAll(given);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), TunedJvm.class.getName()));
         command.addAll(List.of(arguments));
         try {
             Process process = new ProcessBuilder(command).inheritIO().start();
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
-            return OptionalInt.of(process.onExit().join().exitValue());
+            return OptionalInt.of(exitCode(process.onExit().join().exitValue(), Terminal.ofSystem()));
         } catch (IOException cannotStart) {
             return OptionalInt.empty();
         }
+    }
+
+    static int exitCode(int ofChild, Terminal terminal) {
+        return switch (ofChild) {
+            case Main.CLEAN, Main.FAILED -> ofChild;
+            case Main.FINDINGS_OF_CHILD -> Main.FINDINGS;
+            default ->
+                terminal.fail("The run is incomplete, because Fencing's process has crashed or was killed (exit code "
+                        + ofChild + "). If the system has run out of memory, lower the heap limit with java -Xmx.");
+        };
     }
 
     /** Whether Linux gives huge pages on request. They save page faults, but the JVM warns if it cannot have them. */

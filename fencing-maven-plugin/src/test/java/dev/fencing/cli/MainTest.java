@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -275,6 +277,43 @@ final class MainTest {
                         "db"))
                 .isEqualTo(2);
         assertThat(err.toString()).contains("internal error");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,0", "10,1", "2,2", "1,2", "134,2", "137,2"})
+    void aCrashOfTheTunedJvmIsNoFinding(int ofChild, int expected) {
+        PrintWriter ignored = new PrintWriter(new StringWriter());
+
+        assertThat(TunedJvm.exitCode(ofChild, new Terminal(ignored, ignored))).isEqualTo(expected);
+    }
+
+    @Test
+    void eachFindingIsATestCaseWithItsOwnName() throws IOException {
+        write("db/bad.sql", UNFENCED + " UPDATE inventory SET n = 0;");
+
+        run(1, CHECK + "--junit junit.xml db");
+
+        assertThat(Files.readString(folder.resolve("junit.xml")))
+                .contains(
+                        "tests=\"3\" failures=\"2\"",
+                        "db/bad.sql MissingEpochPredicate #1\"><failure",
+                        "db/bad.sql MissingEpochPredicate #2\"><failure",
+                        "db/good.sql\"></testcase>")
+                .doesNotContain("</failure><failure");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aBaselineMatchesAnotherLetterCaseOnlyForTheSameFile() throws IOException {
+        run(0, "baseline --tables inventory db");
+        // The link stands for a file system that ignores case.
+        Files.createSymbolicLink(folder.resolve("DB"), folder.resolve("db"));
+        write("Db/bad.sql", UNFENCED);
+
+        run(0, CHECK + "DB");
+        run(1, CHECK + "Db");
+        assertThat(run(0, "baseline --tables inventory DB")).doesNotContain("now holds");
+        run(0, CHECK + "db");
     }
 
     @Test
