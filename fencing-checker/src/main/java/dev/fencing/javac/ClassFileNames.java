@@ -66,6 +66,13 @@ record ClassFileNames(String name, String content) {
         return content.contains("Ldev/fencing/annotations/" + simpleName + ";");
     }
 
+    /** Whether its constant pool may have this name. An entry is its length in two bytes, and then its UTF-8 bytes. */
+    boolean hasName(String name) {
+        String bytes = new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        return content.contains(
+                Character.toString(bytes.length() >> 8) + Character.toString(bytes.length() & 0xFF) + bytes);
+    }
+
     /** Whether a string or class name may refer to the table; {@code OrderLine} matches {@code order_line}. */
     boolean mentions(TableName table) {
         return folded(new String(content.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))

@@ -24,6 +24,7 @@ import dev.fencing.code.Outside;
 import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.classpath.ClassPath;
 import dev.fencing.code.commit.program.OtherModules;
+import dev.fencing.code.commit.program.SkippedSources;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.models.generated.GeneratedRepositories;
@@ -80,6 +81,9 @@ final class Compilation {
 
     /** Empty in a build of one module, which keeps all its errors. */
     private Optional<OtherModules> others = Optional.empty();
+
+    /** Empty if all files of the module are compiled. */
+    private Optional<SkippedSources> skipped = Optional.empty();
 
     private Compilation(Context context) {
         this.context = context;
@@ -147,8 +151,10 @@ final class Compilation {
         return unlessItFails(unit, () -> {
                     SourceFile file = attributed.computeIfAbsent(unit, this::sourceFile);
                     CheckResult result = known.check(file);
-                    return others.map(each -> left.remaining(result, file, each))
+                    List<Finding> found = others.map(each -> left.remaining(result, file, each))
                             .orElseGet(result::findings);
+                    return skipped.map(each -> left.remaining(found, file, each))
+                            .orElse(found);
                 })
                 .orElse(List.of());
     }
@@ -190,9 +196,11 @@ final class Compilation {
                 paths::classesBelow);
         Naming naming = CompilerNaming.of(outside, paths);
         boolean isOpenInViewOff = CompilerOpenInView.isOff(paths);
+        List<SourceFile> withEnums =
+                Stream.concat(sorted.stream(), retained.enums().stream()).toList();
         Supplier<Module> modules = () -> {
             Module made = ConfiguredModule.of(
-                    sorted,
+                    withEnums,
                     outside,
                     List.of(),
                     CompilerOptions.sqlParser(state.errorProneOptions().getFlags()));
@@ -230,6 +238,9 @@ final class Compilation {
         if (baseline.isOfLargerBuild()
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
             others = Optional.of(ConfiguredModule.otherModules(made));
+        }
+        if (retained.hasSkippedSources()) {
+            skipped = Optional.of(ConfiguredModule.otherModules(made).skipping(retained));
         }
         return made;
     }

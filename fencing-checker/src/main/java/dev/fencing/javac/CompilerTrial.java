@@ -71,6 +71,7 @@ final class CompilerTrial {
 
     private static List<Finding> findings(JavaChecker checker, ProgramIndex index) {
         return index.files().stream()
+                .filter(file -> !file.text().isEmpty())
                 .flatMap(file -> checker.check(file).findings().stream())
                 .toList();
     }

@@ -7,19 +7,23 @@ import com.sun.tools.javac.util.Context;
 import com.sun.tools.javac.util.JCDiagnostic;
 import com.sun.tools.javac.util.Log;
 import dev.fencing.code.commit.program.OtherModules;
+import dev.fencing.code.commit.program.SkippedSources;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.WriteSite;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Counts the writes that only the whole build can decide, and says so in one note, which {@code -Werror} ignores. */
 final class LeftToPlugin implements TaskListener {
 
     private final Log log;
     private int count;
+    private boolean needsSkippedFile;
 
     private LeftToPlugin(Log log) {
         this.log = log;
@@ -53,6 +57,22 @@ final class LeftToPlugin implements TaskListener {
         return remaining;
     }
 
+    /** The same for an incremental compilation. */
+    List<Finding> remaining(List<Finding> findings, SourceFile file, SkippedSources skipped) {
+        List<Finding> remaining = new ArrayList<>();
+        Set<Integer> left = new HashSet<>();
+        for (Finding finding : findings) {
+            if (skipped.mayRefute(finding, file)) {
+                left.add(finding.start());
+            } else {
+                remaining.add(finding);
+            }
+        }
+        needsSkippedFile |= !left.isEmpty();
+        add(left.size());
+        return remaining;
+    }
+
     void add(int writes) {
         count += writes;
     }
@@ -66,7 +86,10 @@ final class LeftToPlugin implements TaskListener {
                             "compiler",
                             "proc.messager",
                             "Fencing: javac left " + count + (count == 1 ? " possible write" : " possible writes")
-                                    + " to the plugin, because the proof needs another module or a mapper file."
+                                    + " to the plugin, because the proof needs "
+                                    + (needsSkippedFile
+                                            ? "a file that is not in this compilation."
+                                            : "another module or a mapper file.")
                                     + " Run mvn fencing:check or gradle fencingCheck."));
         }
     }

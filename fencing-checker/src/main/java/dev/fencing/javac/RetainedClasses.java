@@ -1,12 +1,17 @@
 package dev.fencing.javac;
 
+import com.sun.tools.javac.code.Symbol;
 import com.sun.tools.javac.code.Symbol.ClassSymbol;
+import com.sun.tools.javac.code.Type;
+import com.sun.tools.javac.code.Types;
 import com.sun.tools.javac.model.JavacElements;
 import com.sun.tools.javac.util.Context;
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.classpath.ClassSignatures;
+import dev.fencing.code.commit.program.SkippedSources;
 import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.table.ClaimTable;
@@ -18,12 +23,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.lang.model.element.ElementKind;
 import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardLocation;
@@ -32,18 +41,21 @@ import javax.tools.StandardLocation;
  * The classes of this module that an incremental compilation keeps. The build tool deletes the classes of changed and
  * removed sources first, so the annotations of those that remain are current.
  */
-final class RetainedClasses {
+final class RetainedClasses implements SkippedSources.Classes {
 
-    private final JavaFileManager files;
+    private final SearchPaths paths;
     private final JavacElements elements;
+    private final Types types;
     private final boolean hasSourcePath;
     private final Set<String> compiledSources = new HashSet<>();
     private final List<ClassFileNames> candidates = new ArrayList<>();
+    private final Map<String, Set<ClassFileNames>> users = new HashMap<>();
+    private final Map<String, Boolean> contained = new HashMap<>();
 
     RetainedClasses(Context context, List<SourceFile> compiled) throws IOException {
-        this.files = context.get(JavaFileManager.class);
+        this.paths = new SearchPaths(context.get(JavaFileManager.class));
         this.elements = JavacElements.instance(context);
-        SearchPaths paths = new SearchPaths(files);
+        this.types = Types.instance(context);
         this.hasSourcePath = !paths.of(StandardLocation.SOURCE_PATH).isEmpty();
         Set<String> compiledTypes = new HashSet<>();
         for (SourceFile file : compiled) {
@@ -76,8 +88,50 @@ final class RetainedClasses {
                 .toList();
     }
 
+    /**
+     * Returns the enums as sources without a text, because a statement is judged by the status that it binds. An enum
+     * with an interface is left out, so that the bodies of its methods are still looked for in its class file.
+     */
+    List<SourceFile> enums() {
+        List<SourceFile> enums = new ArrayList<>();
+        for (ClassFileNames file :
+                skipped(each -> each.hasName("java/lang/Enum")).toList()) {
+            type(file.qualifiedName())
+                    .filter(type -> type.getKind() == ElementKind.ENUM
+                            && type.getInterfaces().isEmpty())
+                    .map(ClassSignatures::ofEnum)
+                    .ifPresent(type -> enums.add(
+                            new SourceFile(file.name(), "", file.packageName(), List.of(), List.of(), List.of(type))));
+        }
+        return enums;
+    }
+
     boolean hasClaimStatements() {
         return matching(file -> file.usesAnnotation("ClaimStatement")).findAny().isPresent();
+    }
+
+    /** Whether javac has been given only some of the module's Java files. */
+    boolean hasSkippedSources() {
+        return skipped(file -> true).findAny().isPresent();
+    }
+
+    @Override
+    public boolean contains(String type) {
+        return contained.computeIfAbsent(
+                type,
+                key -> skipped(file -> file.qualifiedName().equals(type))
+                        .findAny()
+                        .isPresent());
+    }
+
+    @Override
+    public boolean mayUse(String type) {
+        return !usersOf(type).isEmpty();
+    }
+
+    @Override
+    public boolean mayUse(String type, String member) {
+        return usersOf(type).stream().anyMatch(file -> file.hasName(member));
     }
 
     /**
@@ -100,6 +154,39 @@ final class RetainedClasses {
         });
     }
 
+    private Set<ClassFileNames> usersOf(String type) {
+        return users.computeIfAbsent(
+                type, key -> type(type).map(this::findUsers).orElse(Set.of()));
+    }
+
+    /** A call names the declared type of its receiver, which can be a supertype or a subtype. */
+    private Set<ClassFileNames> findUsers(ClassSymbol type) {
+        Set<Symbol> receivers = new HashSet<>(Worklist.closure(
+                List.of(type),
+                next -> naming(next)
+                        .flatMap(file -> type(file.qualifiedName()).stream())
+                        .filter(each -> each.isSubClass(type, types))));
+        for (Type supertype : types.closure(type.type)) {
+            // Nearly every class names some of the JDK's types.
+            if (!supertype.tsym.flatName().toString().startsWith("java.")) {
+                receivers.add(supertype.tsym);
+            }
+        }
+        return receivers.stream().flatMap(this::naming).collect(Collectors.toSet());
+    }
+
+    private Stream<ClassFileNames> naming(Symbol type) {
+        String name = type.flatName().toString().replace('.', '/');
+        return skipped(file -> file.hasName(name));
+    }
+
+    /** Kotlin's classes are in the output folder of a full compilation too. */
+    private Stream<ClassFileNames> skipped(Predicate<ClassFileNames> wanted) {
+        return matching(file -> wanted.test(file)
+                && !file.hasName("Lkotlin/Metadata;")
+                && !file.name().endsWith("-info"));
+    }
+
     private Stream<ClassFileNames> matching(Predicate<ClassFileNames> wanted) {
         return candidates.stream().filter(wanted).filter(this::isCurrent);
     }
@@ -113,9 +200,8 @@ final class RetainedClasses {
         try {
             return !compiledSources.contains(source)
                     && (!hasSourcePath
-                            || files.getJavaFileForInput(
-                                            StandardLocation.SOURCE_PATH, source, JavaFileObject.Kind.SOURCE)
-                                    != null);
+                            || paths.find(StandardLocation.SOURCE_PATH, source, JavaFileObject.Kind.SOURCE)
+                                    .isPresent());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

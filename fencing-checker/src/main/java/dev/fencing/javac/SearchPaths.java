@@ -1,12 +1,14 @@
 package dev.fencing.javac;
 
 import dev.fencing.table.DeclarationException;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -40,9 +42,9 @@ record SearchPaths(JavaFileManager files) {
     Optional<byte[]> classFile(String binaryName) {
         try {
             for (JavaFileManager.Location location : classLocations()) {
-                JavaFileObject file = files.getJavaFileForInput(location, binaryName, JavaFileObject.Kind.CLASS);
-                if (file != null) {
-                    try (InputStream content = file.openInputStream()) {
+                Optional<JavaFileObject> file = find(location, binaryName, JavaFileObject.Kind.CLASS);
+                if (file.isPresent()) {
+                    try (InputStream content = file.get().openInputStream()) {
                         return Optional.of(content.readAllBytes());
                     }
                 }
@@ -50,6 +52,17 @@ record SearchPaths(JavaFileManager files) {
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Looks up a class or a source file that may not exist. */
+    Optional<JavaFileObject> find(JavaFileManager.Location location, String name, JavaFileObject.Kind kind)
+            throws IOException {
+        try {
+            return Optional.ofNullable(files.getJavaFileForInput(location, name, kind));
+        } catch (FileNotFoundException | NoSuchFileException missing) {
+            // javac's file manager returns null for a missing file, but IntelliJ's throws.
+            return Optional.empty();
         }
     }
 
@@ -75,6 +88,8 @@ record SearchPaths(JavaFileManager files) {
     private List<JavaFileManager.Location> classLocations() throws IOException {
         List<JavaFileManager.Location> locations =
                 new ArrayList<>(List.of(StandardLocation.CLASS_PATH, StandardLocation.CLASS_OUTPUT));
+        // A file manager may reject a location that it does not have.
+        locations.removeIf(location -> !files.hasLocation(location));
         if (files.hasLocation(StandardLocation.MODULE_PATH)) {
             files.listLocationsForModules(StandardLocation.MODULE_PATH).forEach(locations::addAll);
         }
@@ -87,7 +102,10 @@ record SearchPaths(JavaFileManager files) {
         }
         List<Path> paths = new ArrayList<>();
         if (files instanceof StandardJavaFileManager standard) {
-            standard.getLocationAsPaths(location).forEach(paths::add);
+            Iterable<? extends Path> entries = standard.getLocationAsPaths(location);
+            if (entries != null) {
+                entries.forEach(paths::add);
+            }
         } else if (files.getClassLoader(location) instanceof URLClassLoader loader) {
             // A wrapper such as Lombok's exposes paths only this way; list() skips META-INF in jars.
             // The loader opens no file until it loads something, and the wrapper may share it, so it is not closed.

@@ -21,6 +21,7 @@ import java.util.Optional;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -76,6 +77,39 @@ public final class ClassSignatures {
                 annotations(type),
                 fields,
                 methods,
+                List.of(),
+                List.of());
+    }
+
+    /** Returns an enum with its constants, as a source declares them, but without their arguments. */
+    public static TypeDeclaration ofEnum(TypeElement type) {
+        TypeDeclaration plain = of(type);
+        Expression created =
+                new Expression.New(NOWHERE, plain.qualifiedName(), List.of(), Optional.empty(), Facts.NONE);
+        List<Field> fields = new ArrayList<>(plain.fields());
+        for (Element member : type.getEnclosedElements()) {
+            if (member.getKind() == ElementKind.ENUM_CONSTANT) {
+                fields.add(new Field(
+                        NOWHERE,
+                        plain.name(),
+                        List.of(),
+                        member.getSimpleName().toString(),
+                        Field.Visibility.PACKAGE,
+                        true,
+                        Optional.of(created),
+                        annotations(member)));
+            }
+        }
+        return new TypeDeclaration(
+                NOWHERE,
+                TypeDeclaration.Kind.ENUM,
+                plain.name(),
+                plain.qualifiedName(),
+                List.of(),
+                written(type.getInterfaces()),
+                plain.annotations(),
+                fields,
+                plain.methods(),
                 List.of(),
                 List.of());
     }

@@ -268,7 +268,7 @@ public final class EntryPoints {
     }
 
     /** The methods of an entity or a repository are called by the application, even if a library declares them. */
-    private boolean isCallback(Member member) {
+    public boolean isCallback(Member member) {
         return links.overridesLibrary(member)
                 && !isOnlyCalledAsDelegate(member)
                 && Entities.of(module).below(member.className()).isEmpty()

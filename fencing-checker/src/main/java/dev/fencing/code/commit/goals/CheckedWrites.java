@@ -23,6 +23,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.Declarations;
@@ -123,8 +124,29 @@ public final class CheckedWrites implements Paths.ClaimChecks {
             boolean isCompiled = unproved != null
                     && View.of(model.module()) == View.ONE_MODULE
                     && unproved.stream().allMatch(site -> site.member().isCompiled());
-            return isCompiled || model.has(member, Effect.UNSEEN) ? Reach.Check.UNSEEN : Reach.Check.NONE;
+            boolean mayHaveUnseenCheck = model.has(member, Effect.UNSEEN) && !commitsAlone(member, code);
+            return isCompiled || mayHaveUnseenCheck ? Reach.Check.UNSEEN : Reach.Check.NONE;
         });
+    }
+
+    /** Whether an entry point sends a write outside any transaction, so that no check in a callee can fence it. */
+    private boolean commitsAlone(Member member, Expression code) {
+        if (!EntryPoints.of(model.graph()).isCalledByFramework(member)
+                || addsTransaction(member)
+                || model.mayBeInTransaction(member)) {
+            return false;
+        }
+        for (Links.Link link : model.links().from(member)) {
+            boolean mayRunWrite = link.call().span().contains(code.span())
+                    || link.call().arguments().stream().anyMatch(Trees::isFunction);
+            // A proxy ends the transaction that it begins, but other code may leave one open.
+            boolean mayLeaveOpen = model.mayBegin(link.callee())
+                    && model.spring().advice(link.callee()).transaction().isEmpty();
+            if (mayRunWrite || mayLeaveOpen) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether a method may prove more than its callees, because it begins a transaction, or has a proxy begin one. */

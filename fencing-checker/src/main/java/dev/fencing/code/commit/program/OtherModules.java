@@ -59,10 +59,7 @@ public final class OtherModules {
     public boolean mayRefute(Finding finding, SourceFile file) {
         if (!usesOwnClaims()) {
             return false;
-        } else if (finding.fixKind() == FixKind.RUN_PLUGIN
-                || finding.indirection()
-                        .filter(each -> each.role() == Indirection.Role.UNSEEN_USE)
-                        .isPresent()) {
+        } else if (needsPlugin(finding)) {
             return true;
         }
         Span at = new Span(finding.start(), finding.start());
@@ -78,6 +75,18 @@ public final class OtherModules {
                         .filter(call ->
                                 model.targets(body, call).stream().anyMatch(each -> mayWriteFor(body.member(), each))))
                 .map(Expression::span);
+    }
+
+    /** Returns the same decision for the files that an incremental compilation skips. */
+    public SkippedSources skipping(SkippedSources.Classes skipped) {
+        return new SkippedSources(model, tables, this, skipped);
+    }
+
+    static boolean needsPlugin(Finding finding) {
+        return finding.fixKind() == FixKind.RUN_PLUGIN
+                || finding.indirection()
+                        .filter(each -> each.role() == Indirection.Role.UNSEEN_USE)
+                        .isPresent();
     }
 
     private boolean mayWriteFor(Member caller, Member callee) {
@@ -106,15 +115,20 @@ public final class OtherModules {
                                 .filter(each -> !each.hasEpochColumn())
                                 .isPresent()
                         && isOpen(member);
-            // Only an entity, or a row that is selected by its key, can be the one that a check holds.
-            case UnfencedAcknowledgement ->
-                finding.order().isEmpty() && (!isOfSql(finding, member) || writesByKey(member)) && isOpen(member);
+            case UnfencedAcknowledgement -> mayWriteHeldRow(finding, member) && isOpen(member);
             case UnfencedClaim ->
                 !isOfSql(finding, member)
                         ? model.callees(member).anyMatch(each -> isUnseenService(each) || isOfUnseenJob(each))
                         : mayFollowLock(finding, member) && isOpen(member);
             case UnfencedInsert, UnverifiableEpoch, UnlockedRead ->
                 !tables.claims().isEmpty() && isOpen(member);
+            // Only its body shows that a claim returns the entity with the new epoch.
+            case EpochNotFromClaim ->
+                finding.fixKind() == FixKind.TAKE_EPOCH
+                        && mayReadEpochOfEntity(finding, member)
+                        && model.links().above(Stream.of(member)).stream()
+                                .flatMap(model::callees)
+                                .anyMatch(each -> isUnseen(each) && model.claims(each));
             // The result of the last acknowledgement needs a test only if something follows it in a caller.
             case FencedResultIgnored ->
                 table.flatMap(tables::fenced).isEmpty() && mayEndJob(finding, member) && isOpen(member);
@@ -122,7 +136,33 @@ public final class OtherModules {
         };
     }
 
-    private boolean mayEndJob(Finding finding, Member member) {
+    /** Whether a rejected epoch is an attribute of an entity, or a variable that may hold one. */
+    boolean mayReadEpochOfEntity(Finding finding, Member member) {
+        List<Expression> all = model.graph().body(member).syntax().expressions();
+        Span at = new Span(finding.start(), finding.end());
+        List<Expression> rejected = all.stream()
+                .filter(each -> each.span().equals(at) && !(each instanceof Expression.Name))
+                .toList();
+        return (rejected.isEmpty() ? all : rejected).stream().anyMatch(this::readsAttribute);
+    }
+
+    private boolean readsAttribute(Expression value) {
+        Optional<String> owner = Optional.empty();
+        if (value instanceof Expression.Select field) {
+            owner = field.facts().owner();
+        } else if (value instanceof Expression.Call getter) {
+            owner = getter.facts().owner();
+        }
+        // The attribute may be one of a mapped superclass.
+        return owner.flatMap(model.module()::mappedType).isPresent();
+    }
+
+    /** Only an entity, or a row that is selected by its key, can be the one that a check holds. */
+    boolean mayWriteHeldRow(Finding finding, Member member) {
+        return finding.order().isEmpty() && (!isOfSql(finding, member) || writesByKey(member));
+    }
+
+    boolean mayEndJob(Finding finding, Member member) {
         TypedBody body = model.graph().body(member);
         boolean mayCheck = !tables.claims().isEmpty()
                 && (model.has(member, Effect.CHECKS) || !leavesView.get(member).isEmpty());
@@ -131,7 +171,7 @@ public final class OtherModules {
                         .noneMatch(call -> call.span().start() >= finding.end() && model.reachesDatabase(body, call));
     }
 
-    private boolean isOfSql(Finding finding, Member member) {
+    boolean isOfSql(Finding finding, Member member) {
         return finding.statement().isPresent()
                 && (member.field().isPresent()
                         || model.statementsIn(member).stream()
@@ -150,7 +190,7 @@ public final class OtherModules {
     }
 
     /** A caller's lock can show that the row is free, but no caller mends a claim that leaves the epoch alone. */
-    private boolean mayFollowLock(Finding finding, Member member) {
+    boolean mayFollowLock(Finding finding, Member member) {
         String sql = letters(finding.statement().orElseThrow().text());
         return finding.order().isEmpty()
                 && !member.method().parameters().isEmpty()
@@ -166,11 +206,16 @@ public final class OtherModules {
     /** Whether each way to a member may begin in another module, or may get its check or its transaction from one. */
     private boolean isOpen(Member member) {
         EntryPoints entries = EntryPoints.of(model.graph());
-        List<Member> starts = model.links().above(Stream.of(member)).stream()
+        List<Member> starts = startsOf(member);
+        return !starts.isEmpty() && starts.stream().allMatch(each -> isOpenStart(each, entries));
+    }
+
+    List<Member> startsOf(Member member) {
+        EntryPoints entries = EntryPoints.of(model.graph());
+        return model.links().above(Stream.of(member)).stream()
                 .filter(each ->
                         model.links().to(each).isEmpty() || (each.hasBody() && entries.isCalledByFramework(each)))
                 .toList();
-        return !starts.isEmpty() && starts.stream().allMatch(each -> isOpenStart(each, entries));
     }
 
     private boolean isOpenStart(Member start, EntryPoints entries) {
@@ -227,7 +272,7 @@ public final class OtherModules {
                         .noneMatch(type -> model.module().type(type).isPresent());
     }
 
-    private boolean takesClaim(Member member) {
+    boolean takesClaim(Member member) {
         Callee callee = model.callee(member);
         return !callee.epochs().isEmpty()
                 || callee.parameterTypes().stream().map(StaticType::of).anyMatch(model.types()::holdsClaims)
@@ -236,7 +281,7 @@ public final class OtherModules {
                                 .holdsClaims(model.graph().body(member).typeOf(each)));
     }
 
-    private boolean takesCallback(Member member) {
+    boolean takesCallback(Member member) {
         return model.links().to(member).stream()
                 .anyMatch(link -> link.call().arguments().stream().anyMatch(Trees::isFunction));
     }
