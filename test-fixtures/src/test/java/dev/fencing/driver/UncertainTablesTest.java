@@ -97,6 +97,23 @@ final class UncertainTablesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"wallet, IneffectiveDeclaration", "wallets, UnfencedWrite"})
+    void nativeSqlShowsWhetherThereIsANamingStrategy(String written, Rule rule) throws IOException {
+        TemporaryProject project = new TemporaryProject(folder)
+                .with(
+                        "src/main/java/Wallet.java",
+                        "@jakarta.persistence.Entity @org.hibernate.annotations.DynamicUpdate @dev.fencing.annotations.FencedTable(\"wallets\") class Wallet {}")
+                .with(
+                        "src/main/java/Purge.java",
+                        "class Purge { void run(java.sql.Statement sql) throws Exception { sql.execute(\"DELETE FROM "
+                                + written + "\"); } }");
+
+        assertThat(CheckRun.of(project.config()).findings())
+                .map(each -> each.rule())
+                .containsExactly(rule);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"application.json", "application-prod.groovy", "application.toml", "application.yml"})
     void settingsThatAreNotReadAreNamed(String file) throws IOException {
         TemporaryProject project = new TemporaryProject(folder)

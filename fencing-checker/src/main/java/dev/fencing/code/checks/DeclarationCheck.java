@@ -5,6 +5,9 @@ import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.EntityTables;
+import dev.fencing.code.models.mapping.EntityTables.Renamed;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.View;
@@ -13,9 +16,11 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
+import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Set;
@@ -32,11 +37,35 @@ record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWr
         }
         // Only the migrations and the other modules show whether a naming strategy explains the difference.
         if (View.of(module) == View.WHOLE_BUILD) {
+            new Budget().attempt(() -> bodies.forEach(body -> checkMappedNames(body, findings)));
             for (Known type : Known.in(file)) {
                 MappedTables.mistakeOf(module, type)
                         .ifPresent(mistake -> findings.put(
                                 new Problem(Rule.IneffectiveDeclaration, mistake.at(), mistake.message(), mistake.fix())
                                         .in(file)));
+            }
+        }
+    }
+
+    /** A declared name may come from a naming strategy, but not if native SQL uses the name in the mapping. */
+    private void checkMappedNames(MethodState body, FileFindings findings) {
+        for (SqlUse use : body.uses()) {
+            boolean isNative = use.isRun() && use.generated().isEmpty() && use.language() == Operation.Language.SQL;
+            for (Renamed each : isNative ? EntityTables.of(module).renamed() : List.<Renamed>of()) {
+                boolean writesMapped = writes.declared()
+                        .texts(use)
+                        .flatMap(sql -> sql.writes().stream())
+                        .flatMap(write -> Target.tableOf(write).stream())
+                        .anyMatch(each.mapped()::matches);
+                if (writesMapped && declarations.names().stream().noneMatch(each.mapped()::matches)) {
+                    findings.put(new Problem(
+                                    Rule.IneffectiveDeclaration,
+                                    use.at(),
+                                    "This write of " + each.mapped() + " is not checked, because its entity declares "
+                                            + each.declared() + ".",
+                                    "Use the table's real name in both the statement and the declaration.")
+                            .in(body.file()));
+                }
             }
         }
     }

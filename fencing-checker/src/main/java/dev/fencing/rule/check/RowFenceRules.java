@@ -10,6 +10,7 @@ import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.WrittenTable;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
+import dev.fencing.rule.message.MisplacedOr;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Write;
@@ -42,7 +43,9 @@ record RowFenceRules(
                     .forFencedTable(
                             each, table, write.target(), verdict, corrected -> isFenced(corrected, write, table)));
         }
-        if (!write.isIndirect() && reason(verdict).kind() == Reason.Kind.MATCHES_EQUAL) {
+        if (!write.isIndirect()
+                && reason(verdict).kind() == Reason.Kind.MATCHES_EQUAL
+                && !MisplacedOr.isOutermostIn(write.write())) {
             diagnostic = diagnostic.map(each -> Messages.orSecondWrite(each, table));
         }
         if (notPermitted.isPresent()) {

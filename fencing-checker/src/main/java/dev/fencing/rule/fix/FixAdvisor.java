@@ -16,7 +16,6 @@ import dev.fencing.rule.message.MisplacedOr;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.FencedTable;
@@ -179,9 +178,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
     private Diagnostic withAdditions(Diagnostic diagnostic, String epochColumn, Optional<Advice> additions) {
 
         boolean hasOr = diagnostic.rule() == Rule.MissingEpochPredicate
-                && (new MisplacedOr(epochColumn).isIn(write)
-                        || Condition.partsOf(write).stream()
-                                .anyMatch(part -> BooleanExpression.of(part, false) instanceof BooleanExpression.Or));
+                && (new MisplacedOr(epochColumn).isIn(write) || MisplacedOr.isOutermostIn(write));
         return diagnostic.withAdvice(additions
                 .map(advice -> hasOr ? advice.as(FixKind.ADD_BESIDE_OR) : advice)
                 .orElseGet(() -> diagnostic.advice().withEpoch(origin.placeholder())));

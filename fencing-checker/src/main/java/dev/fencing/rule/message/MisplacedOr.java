@@ -25,6 +25,12 @@ public record MisplacedOr(String epochColumn) {
                         && or.parts().stream().anyMatch(this::selectsByEpoch));
     }
 
+    /** Whether the whole condition of a write is an OR, so that no key applies to all of its branches. */
+    public static boolean isOutermostIn(Write write) {
+        return Condition.partsOf(write).stream()
+                .anyMatch(part -> BooleanExpression.of(part, false) instanceof BooleanExpression.Or);
+    }
+
     /** Returns the fix in words, in which the epoch is compared by {@code operator}. */
     public Advice fix(String operator, Wording wording) {
         return Advice.of(

@@ -29,7 +29,7 @@ public final class OrmMessages {
     public static final String USE_LOCKED_LOAD = "Load the entity with LockedLoad in a fenced transaction.";
 
     public static final String USE_FENCED_WRITE =
-            "Replace it with a @FencedWrite method whose native query is fenced by the claim's epoch.";
+            "Replace it with a @FencedWrite method whose native query is fenced by the claim's epoch. If the job already writes that row, extend that query.";
 
     private OrmMessages() {}
 

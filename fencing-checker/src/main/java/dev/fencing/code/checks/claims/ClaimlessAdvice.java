@@ -85,7 +85,8 @@ final class ClaimlessAdvice {
     }
 
     private static String forMigration(Member member, FencedTable table) {
-        return "A migration has no fencing token. Stop the workers that write " + table.name()
+        return "A migration has no fencing token, and must leave " + table.epochColumn()
+                + " unchanged. Stop the workers that write " + table.name()
                 + " while it runs, and annotate " + member.in().type().name() + " with @UnfencedWriteAllowed(tables = "
                 + PathMessages.language(member).array("\"" + table.name() + "\"") + ", reason = \"…\").";
     }
@@ -130,8 +131,8 @@ final class ClaimlessAdvice {
         Member start = starts.get(0);
         boolean mayBeOwnClaim = origins.stream()
                 .anyMatch(each -> each.at() instanceof Expression.Call call
-                        && !graph.body(each.member()).targetsWithBody(call).isEmpty());
-        return Optional.of("This job has no claim. "
+                        && !graph.body(each.member()).targets(call).isEmpty());
+        return Optional.of("No claim is known in this job. "
                 + new JobAdvice(graph).takeLease(start, jobs.calledAs(start).orElseThrow() == JobCode.Kind.LISTENER)
                 + (mayBeOwnClaim
                         ? "\nIf your own SQL claims the job, declare its @ClaimTable and mark its method with @ClaimStatement instead."

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which tables a class is mapped to, for the checks, the survey and the migration. It reads the mapping of the
@@ -36,6 +37,7 @@ public final class EntityTables {
     private final ClassMappings mappings;
     private final PrimaryNames primary;
     private final OwnTables own;
+    private @Nullable List<Renamed> renamed;
 
     private EntityTables(ProgramIndex module) {
         this.module = module;
@@ -71,6 +73,23 @@ public final class EntityTables {
     /** Returns the declared tables of a class, if none is its own and nothing explains them. */
     public List<TableName> misnamed(Known type) {
         return own.misnamed(type);
+    }
+
+    /** A table whose declared name is taken for the result of a naming strategy. */
+    public record Renamed(TableName mapped, TableName declared) {}
+
+    public List<Renamed> renamed() {
+        if (renamed == null) {
+            renamed = module.allTypes()
+                    .filter(mappings::isMapped)
+                    .flatMap(type ->
+                            own
+                                    .declaredBy(type)
+                                    .map(name -> new Renamed(Names.table(primary.provisional(type)), name))
+                                    .stream())
+                    .toList();
+        }
+        return renamed;
     }
 
     /** The same as {@link #rows}, without the names that only a declaration gives. */
