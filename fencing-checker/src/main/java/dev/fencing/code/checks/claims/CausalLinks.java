@@ -82,6 +82,12 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                         .filter(link -> link.call().arguments().stream()
                                 .anyMatch(each -> each.span().contains(at)))
                         .map(Links.Link::callee)
+                        // Other workers pass their own epochs to a shared method, so their errors do not follow from
+                        // this one.
+                        .map(callee -> model.links().to(callee).stream()
+                                        .allMatch(link -> link.caller().equals(member))
+                                ? callee
+                                : member)
                         .toList();
         return own.breaking(about(Causality.Kind.EPOCH, receivers.stream()))
                 .needing(about(Causality.Kind.CLAIM, facts.inTransactionOf(member).stream()));
