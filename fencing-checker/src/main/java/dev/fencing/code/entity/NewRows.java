@@ -110,11 +110,13 @@ public final class NewRows {
         if (!isTraced && orm.origins().mayBeLoaded(member, orm.origins().saved(body, save))) {
             return false;
         }
-        if (save.name().startsWith("save") && isNewWhateverItsKey(member, save)) {
+        // The call is a library's, so its name says what it does.
+        boolean goesByKey = ManagedEntities.savesByKey(graph.module().withSupertypes(body.owner(save)));
+        if (!goesByKey && save.name().startsWith("save") && isNewWhateverItsKey(member, save)) {
             return true;
         }
         // A converter or a framework has made the object, and is not expected to assign a key that is generated.
-        if (!isTraced && !orm.entities().isInsertedWhenNew(entity)) {
+        if (!isTraced && (goesByKey || !orm.entities().isInsertedWhenNew(entity))) {
             return false;
         }
         keyFields.forEach(field ->

@@ -100,8 +100,12 @@ public final class ManagedEntities {
 
     /** Whether a type with these supertypes has a {@code save} that never updates. */
     public static boolean savesByInsert(List<String> supertypes, String method) {
-        return (method.equals("save") || method.equals("saveBatch"))
-                && supertypes.stream().anyMatch(type -> MyBatisPlus.isRepository(type) || type.equals(MyBatisPlus.DB));
+        return (method.equals("save") || method.equals("saveBatch")) && savesByKey(supertypes);
+    }
+
+    /** Whether such a type updates the row that has an object's key, whatever the object's version is. */
+    public static boolean savesByKey(List<String> supertypes) {
+        return supertypes.stream().anyMatch(type -> MyBatisPlus.isRepository(type) || type.equals(MyBatisPlus.DB));
     }
 
     /** Whether a method that generates its SQL, or a statement with this verb, never changes an existing row. */
@@ -118,6 +122,11 @@ public final class ManagedEntities {
     /** Whether a method of a session removes entities from its persistence context. */
     public static boolean detaches(String method) {
         return Set.of("clear", "detach", "evict").contains(method);
+    }
+
+    /** Whether a method reads an entity or record from the database again, and so overwrites its fields. */
+    public static boolean reloads(String method) {
+        return method.equals("refresh");
     }
 
     public static boolean updates(String method) {
