@@ -195,6 +195,7 @@ public final class EntityChanges {
             changers(body, call)
                     .forEach(callee -> summaries.get(callee).forEach(origin -> trace.resume(call, callee, origin)));
         }
+        // Only a generated accessor has a field. A wither with a body has been judged by its summary above.
         if (body.types().passesValue(call) && !call.name().startsWith("with")) {
             body.field(call).ifPresent(field -> trace.followField(call, field, Change.ANY));
         }
@@ -252,15 +253,8 @@ public final class EntityChanges {
     }
 
     private static Optional<Expression> assigned(TypedBody body, Expression expression) {
-        if (expression instanceof Expression.Assignment assignment) {
-            // A loaded entity never has a null collection, so a getter that creates one on demand changes nothing.
-            boolean lazy = body.member().method().name().startsWith("get")
-                    && body.type(assignment.target()).isContainer()
-                    && body.syntax().initialValue(assignment.value()).orElse(assignment.value())
-                            instanceof Expression.New created
-                    && created.arguments().isEmpty();
-            return lazy ? Optional.empty() : Optional.of(assignment.target());
-        }
-        return Trees.changedBy(expression);
+        return expression instanceof Expression.Assignment assignment && LazyCollections.isCreatedBy(body, assignment)
+                ? Optional.empty()
+                : Trees.changedBy(expression);
     }
 }

@@ -35,6 +35,11 @@ public record PassedTest(Expression test, boolean holds, Statement branch) {
 
     /** Returns the operand that this shows to be null. */
     public Optional<Expression> nullOperand() {
+        if (test instanceof Expression.Call call
+                && call.name().equals(holds ? "isNull" : "nonNull")
+                && Trees.nameOf(Trees.root(call)).equals("Objects")) {
+            return call.arguments().stream().findFirst();
+        }
         if (!(test instanceof Expression.Operation comparison)
                 || !comparison.operator().equals(holds ? "==" : "!=")) {
             return Optional.empty();
