@@ -156,6 +156,7 @@ record CallSteps(ForeignFlow flow, SearchPlace site) {
         }
         if (position != TypedBody.RECEIVER) {
             flow.holders.add(field.get());
+            // The method is generated, and a generated wither changes only its copy.
             if (built.isPresent() || !call.name().startsWith("with")) {
                 flow.stores.inField(site.receiver(), field.get());
             }

@@ -74,7 +74,7 @@ record LibrarySteps(ForeignFlow flow, SearchPlace site) {
         returnIt();
     }
 
-    /** The value analysis knows which rows a query returns, whatever its row mapper is. */
+    /** The value analysis knows which rows a query returns, whatever its row mapper is. The names are a library's. */
     private boolean isDatabaseOrLog() {
         if (site.call().name().endsWith("Mapper")
                 || (QueryResults.maps(site.call().name())

@@ -64,7 +64,8 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
             boolean run = taking.run() || (taking.named() && SqlValues.isVerb(value));
             int before = body.uses().size();
             evaluator.consume(value, argument.span(), run);
-            if (!run && taking.message()) {
+            // A name can excuse only a string that nothing is seen to run. What a query builder makes is always SQL.
+            if (!run && taking.message() && !(value instanceof Value.Building || value instanceof Value.Wrapped)) {
                 body.usesSince(before).forEach(SqlUse.Trait.MESSAGE::mark);
             }
         } else if (taking.run() && (value instanceof Value.Plain || value instanceof Value.Bean)) {

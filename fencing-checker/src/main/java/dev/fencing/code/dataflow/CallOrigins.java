@@ -28,6 +28,7 @@ final class CallOrigins {
     private final EpochTypes types;
     private final EpochObjects objects;
     private final ResultOrigins results;
+    private final ReplacedEpochs replaced;
 
     /** The latest value of each operand. For a callback, that is its result. */
     private final IdentityHashMap<Expression, Value> values = new IdentityHashMap<>();
@@ -37,6 +38,7 @@ final class CallOrigins {
         this.evaluator = evaluator;
         this.types = EpochTypes.of(body.module());
         this.objects = new EpochObjects(body.module());
+        this.replaced = new ReplacedEpochs(body, evaluator);
         this.results = new ResultOrigins(body, evaluator, types, objects, new EpochResults(body.module()));
     }
 
@@ -47,6 +49,11 @@ final class CallOrigins {
     Value remember(Expression expression, Value evaluated) {
         if (!types.areInUse()) {
             return evaluated;
+        }
+        if (Trees.changedBy(expression).isPresent()
+                || expression instanceof Expression.Reference
+                || expression instanceof Expression.New) {
+            replaced.apply(expression);
         }
         Value value = body.assumed()
                 .getOrDefault(
@@ -67,10 +74,11 @@ final class CallOrigins {
         List<Value> arguments = call.arguments().stream().map(this::valueOf).toList();
         Optional<Callee> callee = body.callees().of(call);
         callee.ifPresent(known -> new HandedArguments(body, evaluator, objects).hand(call, known, object, arguments));
-        new ReplacedEpochs(body, evaluator).apply(call, arguments);
+        replaced.apply(call);
         return remember(
                 call,
-                sameValue(call)
+                replaced.resultOf(call)
+                        .or(() -> sameValue(call))
                         .or(() -> types.hasTickets()
                                 ? new TicketRows(body, evaluator).of(call, arguments)
                                 : Optional.empty())

@@ -1,11 +1,13 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.library.ExternalEffects;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
@@ -99,7 +101,21 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     boolean isReadByClaim(Expression.Call call) {
-        return body.place().claims() && READ_BY_CLAIMS.contains(call.name());
+        if (!body.place().claims() || !READ_BY_CLAIMS.contains(call.name())) {
+            return false;
+        }
+        // A method of the application counts only if it returns what a library has read.
+        return body.callees().of(call).map(body.module().methods()::namedBodies).orElse(List.of()).stream()
+                .allMatch(this::returnsColumn);
+    }
+
+    private boolean returnsColumn(Member helper) {
+        BodyTypes types = BodyTypes.in(body.module(), helper);
+        return types.syntax().results(helper.method()).stream()
+                .flatMap(each -> types.syntax().sources().ends(each).stream())
+                .allMatch(end -> Trees.isLiteral(end, "null")
+                        || (READ_BY_CLAIMS.contains(Trees.methodOf(end))
+                                && !types.callees().hasBody(end)));
     }
 
     private static boolean isEpochOfMaybeToken(Expression.Call call, Value.Plain receiver) {

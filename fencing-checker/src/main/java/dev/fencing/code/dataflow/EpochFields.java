@@ -106,7 +106,7 @@ public final class EpochFields {
                 .findFirst()
                 .map(method -> EvaluatedBody.of(module, in, method).result().isClaim())
                 .or(() -> in.type().fields().stream()
-                        .filter(field -> field.name().equals(Names.property(getter)))
+                        .filter(field -> field.name().equals(in.isRecord() ? getter : Names.property(getter)))
                         .findFirst()
                         .map(field -> holdsEpoch(new KnownField(in, field))));
     }

@@ -141,10 +141,20 @@ public record EpochObjects(ProgramIndex module) {
 
     List<String> nested(String type) {
         return fields(type)
-                .filter(each -> Stream.concat(Stream.of(each.field().type()), each.field().arguments().stream())
-                        .anyMatch(written -> carries(module.qualified(written, each.in()))))
+                .filter(each -> carriedIn(each).findAny().isPresent())
                 .map(each -> each.field().name())
                 .toList();
+    }
+
+    /** Returns the types with an epoch that the fields of a class hold. */
+    Stream<String> nestedTypes(String type) {
+        return fields(type).flatMap(this::carriedIn);
+    }
+
+    private Stream<String> carriedIn(KnownField known) {
+        return Stream.concat(Stream.of(known.field().type()), known.field().arguments().stream())
+                .map(written -> module.qualified(written, known.in()))
+                .filter(this::carries);
     }
 
     /** Returns the declared and inherited fields of a class that may hold an epoch. */

@@ -136,6 +136,7 @@ record Escapes(MethodState body) {
 
     /** Whether the result is used and may lead back to the receiver or an argument. */
     private boolean returnsObject(Expression.Call call) {
+        // These names count only for libraries: whatever a body receives is shared in any case.
         return body.types().syntax().isUsed(call)
                 && Callbacks.flow(call.name()) != Callbacks.Flow.MEASURE
                 && !call.name().matches("toString|.*Match")

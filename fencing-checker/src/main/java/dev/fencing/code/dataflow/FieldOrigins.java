@@ -78,7 +78,9 @@ record FieldOrigins(MethodState body, EpochTypes types, EpochObjects objects) {
     private Optional<KnownField> fieldOf(Optional<Callee> getter, String type, String name) {
         List<Member> bodies = getter.map(body.module().methods()::bodies).orElse(List.of());
         if (bodies.isEmpty()) {
-            return body.module().fieldSignature(type, Names.property(name));
+            return body.module()
+                    .fieldSignature(type, name)
+                    .or(() -> body.module().fieldSignature(type, Names.property(name)));
         }
         return bodies.size() > 1
                 ? Optional.empty()

@@ -1,5 +1,7 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.StatefulMethods;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.jdbc.StatementModel;
@@ -113,7 +115,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         body.memory().restore(body.memory().store().join(skipped));
         String name = reference.name();
         if (!inliner.hasEvaluated()
-                && !(READS.matcher(name).matches()
+                && !(onlyReads(reference)
                         && (first.isEmpty()
                                 || body.types().named(reference.target()).isPresent()))
                 && !StringModel.compares(name)
@@ -128,6 +130,14 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         return result.orElseGet(Value::unknown);
     }
 
+    /** The name selects a reader. If it has a body, that must not change a field or a container either. */
+    private boolean onlyReads(Expression.Reference reference) {
+        StatefulMethods methods = new StatefulMethods(CallGraph.of(body.module()));
+        return READS.matcher(reference.name()).matches()
+                && body.callees().of(reference).map(body.module().methods()::namedBodies).orElse(List.of()).stream()
+                        .noneMatch(methods::changesObject);
+    }
+
     /** Applies a method that was not evaluated to its receiver, with unknown arguments. */
     private void change(Expression.Reference reference, Value target) {
         if (target instanceof Value.Text text) {
@@ -136,6 +146,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         } else if (Sequences.isList(target) && reference.name().startsWith("add")) {
             target.update(Sequences.concat(target, Value.unknown()));
         } else if (target instanceof Value.Bean bean
+                && !body.callees().hasBody(reference)
                 && (reference.name().startsWith("set")
                         || body.types().builtBy(reference.target()).isPresent())) {
             new BeanProperties(body.module())

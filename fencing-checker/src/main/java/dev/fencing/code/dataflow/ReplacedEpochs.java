@@ -1,33 +1,164 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FieldStores;
+import dev.fencing.code.calls.SharedObjects;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.context.Origins;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Notes that a setter, or a refresh of an entity, has replaced the epoch of a claimed row in a local variable. */
-record ReplacedEpochs(MethodState body, ExpressionEvaluator evaluator) {
+/**
+ * Makes a claimed object foreign where code may replace its epoch.
+ *
+ * <pre>{@code
+ * job.syncFrom(jobs.load(job.id));
+ * jobs.complete(job.id, job.leaseEpoch);   // may be the successor's epoch
+ * }</pre>
+ *
+ * <p>The same holds for each variable and stream that may lead to that object. {@link TrackedBeans} follows the fields
+ * of an object that the member has made itself.
+ */
+final class ReplacedEpochs {
 
-    void apply(Expression.Call call, List<Value> arguments) {
-        if (arguments.isEmpty() || body.place().claims()) {
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+
+    /** The calls whose results have such an object, as {@code jobs.peek(this::reload)} has. */
+    private final IdentityHashMap<Expression, Value> results = new IdentityHashMap<>();
+
+    ReplacedEpochs(MethodState body, ExpressionEvaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    /** Applies an assignment, an increment, a call or a method reference whose operands have been evaluated. */
+    void apply(Expression code) {
+        if (body.place().claims() || body.place().member().isEmpty()) {
             return;
         }
-        boolean refreshes = call.name().equals("refresh") && !body.callees().hasSource(call);
-        Expression row = refreshes ? call.arguments().get(0) : body.types().receiver(call);
-        body.variables()
-                .find(row)
-                .filter(variable -> variable.value() instanceof Value.Plain
-                        && evaluator.objects().isUnmarkedRow(variable.type()))
-                .filter(variable -> refreshes
-                        || (call.name().startsWith("set")
-                                && !arguments.get(0).isClaim()
-                                && evaluator
-                                        .objects()
-                                        .epochFields(variable.type())
-                                        .contains(Names.property(call.name()))))
-                .ifPresent(variable -> variable.set(new Value.Plain(
-                        Origins.foreign(Names.simple(variable.type()), evaluator.written(call.span())))));
+        CallGraph graph = CallGraph.of(body.module());
+        TypedBody typed = graph.body(body.types().member());
+        for (String type : typesReachedBy(typed, code)) {
+            for (String name : evaluator.objects().epochFields(type)) {
+                KnownField field = body.module().fieldSignature(type, name).orElseThrow();
+                for (FieldStores.Store store : FieldStores.of(graph, field).at(typed, code)) {
+                    if (!storesClaim(store) && !isKnownAlready(store.object(), type)) {
+                        replace(typed, code, store.object(), origin(store, type, code));
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns the value of a call that hands on an object whose epoch it has just replaced. */
+    Optional<Value> resultOf(Expression.Call call) {
+        return Optional.ofNullable(results.remove(call));
+    }
+
+    private Set<String> typesReachedBy(TypedBody typed, Expression code) {
+        List<Expression> operands = new ArrayList<>();
+        Optional<Expression> changed = Trees.changedBy(code);
+        if (changed.isPresent()) {
+            operands.add(typed.receiver(changed.get()));
+        } else {
+            Expression.Call call = typed.syntax().asCall(code);
+            operands.add(typed.receiver(call));
+            operands.addAll(call.arguments());
+        }
+        EpochObjects objects = evaluator.objects();
+        List<String> types = operands.stream()
+                .map(typed::type)
+                .flatMap(ReplacedEpochs::names)
+                .filter(objects::carries)
+                .toList();
+        return Worklist.closure(types, objects::nestedTypes);
+    }
+
+    private static Stream<String> names(StaticType type) {
+        return Stream.concat(Stream.of(type.name()), type.arguments().stream().flatMap(ReplacedEpochs::names));
+    }
+
+    private boolean storesClaim(FieldStores.Store store) {
+        if (store.source().isEmpty()) {
+            return false;
+        }
+        Value source = evaluator.origins().valueOf(store.source().get());
+        if (store.sourceField().isEmpty()) {
+            return source.isClaim();
+        }
+        EpochObjects objects = evaluator.objects();
+        String type = body.types().type(store.source().get()).name();
+        return objects.epochFields(type).contains(store.sourceField().get())
+                && (objects.isUnmarkedRow(type)
+                        ? source.isClaim()
+                        : objects.foreign(source).isEmpty());
+    }
+
+    private boolean isKnownAlready(Expression object, String type) {
+        Value value = Trees.isItself(object)
+                ? body.receiver().fields().map(Value.class::cast).orElseGet(Value::unknown)
+                : evaluator.origins().valueOf(object);
+        return value.isForeign()
+                || (value instanceof Value.Bean
+                        && body.types().type(object).name().equals(type));
+    }
+
+    /** A summary must still see that the new epoch is the one that its caller has passed. */
+    private Value origin(FieldStores.Store store, String type, Expression code) {
+        return new Value.Plain(store.source()
+                .map(source -> evaluator.origins().valueOf(source).origin(""))
+                .filter(EpochResults::isGiven)
+                .orElseGet(() -> Origins.foreign(Names.simple(type), evaluator.written(code.span()))));
+    }
+
+    private void replace(TypedBody typed, Expression code, Expression object, Value foreign) {
+        SharedObjects shared = SharedObjects.of(CallGraph.of(body.module()));
+        BodySyntax syntax = typed.syntax();
+        Set<Span> changed = places(typed, shared.behind(typed, object));
+        Predicate<Expression> isAffected = each -> evaluator.objects().carries(typed.type(each))
+                && !Collections.disjoint(changed, places(typed, shared.behind(typed, each)));
+        for (LocalVariable local : syntax.variables()) {
+            Budget.spend(20);
+            if (syntax.uses(local.declaration()).stream().limit(1).anyMatch(isAffected)) {
+                body.variables()
+                        .declaredBy(local.declaration())
+                        .filter(variable -> !variable.value().isForeign())
+                        .ifPresent(variable -> variable.set(foreign));
+            }
+        }
+        Stream<Expression> runners = Stream.concat(Stream.of(code), syntax.enclosingClosures(code))
+                .filter(Trees::isFunction)
+                .flatMap(callback -> syntax.consumer(callback).stream());
+        Stream.concat(Stream.of(code), runners).filter(isAffected).forEach(call -> results.put(call, foreign));
+    }
+
+    /** All uses of a variable have the place of its declaration. */
+    private Set<Span> places(TypedBody typed, List<Expression> values) {
+        Budget.spend(values.size());
+        return values.stream()
+                .filter(each -> evaluator.objects().carries(typed.type(each)))
+                .map(each ->
+                        typed.syntax().variable(each).map(LocalVariable::span).orElse(each.span()))
+                .collect(Collectors.toSet());
     }
 }

@@ -166,6 +166,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Starts tracking an object from elsewhere when the epoch is stored in it, or may be stored in its copy. */
     Value trackReceiver(Expression.Call call, Value object, List<Value> values) {
+        // The name only starts the tracking. A body is then evaluated, and decides what is stored.
         boolean stores = values.size() == 1
                 && values.get(0).isClaim()
                 && call.name().matches("(set|with).+")

@@ -92,6 +92,7 @@ public final class NewChildren {
         TypedBody body = graph.body(member);
         Optional<String> attribute = site.origin().change().attribute().map(Attribute::name);
         if (site.at() instanceof Expression.Call call && Containers.isContainer(body.owner(call))) {
+            // The receiver is a library's collection, whose method names are fixed.
             return !(call.name().startsWith("remove") || call.name().equals("clear"))
                     && !(call.name().equals("add")
                             && call.arguments().size() == 1

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Recognises the names of labels, messages and metrics. */
+/**
+ * Recognises the names of labels, messages and metrics. Such a name excuses only a string without any SQL clause, and
+ * only where it is stored or passed. Where code runs that string, it is checked all the same.
+ */
 public final class MessageNames {
 
     private static final Set<String> WORDS = words("""

@@ -137,6 +137,11 @@ public final class Containers {
         return position == 0 && LOOKUP.matches(method);
     }
 
+    /** Whether a method of a map may replace the value that a key has. */
+    public static boolean replacesEntry(String method) {
+        return keepsArgument(method) && !method.endsWith("IfAbsent");
+    }
+
     public static boolean isKeyed(String type) {
         return type.endsWith("Map") || type.endsWith("Cache");
     }

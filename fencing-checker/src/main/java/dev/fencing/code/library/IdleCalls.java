@@ -20,10 +20,6 @@ public final class IdleCalls {
                 || METHODS.matcher(LibraryTypes.simple(type) + "." + method).matches();
     }
 
-    public static boolean isException(String type) {
-        return type.endsWith("Exception");
-    }
-
     /** Printing is logging only if it goes to the console. */
     public static boolean mayWriteFile(String type, String receiver) {
         return type.startsWith("java.io.Print") && !receiver.matches("System\\.(out|err)");

@@ -184,6 +184,11 @@ public final class StatementApis {
         return method.matches("(find|get|read|query|select|count|exists|fetch|list).*");
     }
 
+    /** Whether an annotation, given by its simple name, says that its method writes. */
+    public static boolean marksWrite(String annotation) {
+        return annotation.matches("Modifying|(Insert|Update|Delete)Provider");
+    }
+
     public static boolean setsSavepoint(String method) {
         return method.equals("setSavepoint") || method.equals("createSavepoint");
     }

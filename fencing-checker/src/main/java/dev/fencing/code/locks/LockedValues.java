@@ -1,5 +1,6 @@
 package dev.fencing.code.locks;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.resolve.Member;
@@ -50,10 +51,10 @@ public final class LockedValues {
     /** A variable may be used many times in one value, as in {@code b = a + a}. */
     private final IdentityHashMap<Expression, BoundValue.Kind> kinds = new IdentityHashMap<>();
 
-    public LockedValues(Member member, Locks locks, Evaluated evaluated) {
+    public LockedValues(CallGraph graph, Member member, Locks locks, Evaluated evaluated) {
         this.file = member.in().file();
         this.evaluated = evaluated;
-        this.variables = new MethodVariables(member.in().type(), member.method());
+        this.variables = new MethodVariables(graph, member);
         this.member = member;
         this.locks = locks;
         this.columns = new ResultColumns(

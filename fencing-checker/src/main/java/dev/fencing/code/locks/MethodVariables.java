@@ -1,5 +1,11 @@
 package dev.fencing.code.locks;
 
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FieldStores;
+import dev.fencing.code.calls.StatefulMethods;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.scope.SourceText;
@@ -11,8 +17,10 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -34,9 +42,17 @@ final class MethodVariables {
             "Timestamp");
 
     private final BodySyntax scopes;
+    private final Map<String, Boolean> assigned = new HashMap<>();
     private final IdentityHashMap<Object, List<Expression>> changes = new IdentityHashMap<>();
 
-    MethodVariables(TypeDeclaration type, Method method) {
+    private final CallGraph graph;
+    private final TypedBody body;
+
+    MethodVariables(CallGraph graph, Member member) {
+        this.graph = graph;
+        this.body = graph.body(member);
+        TypeDeclaration type = member.in().type();
+        Method method = member.method();
         scopes = new BodySyntax(Stream.of(
                         type.fields().stream(),
                         Stream.of(method),
@@ -68,6 +84,7 @@ final class MethodVariables {
     }
 
     private static boolean mayAddElement(Expression.Call call) {
+        // These are the methods by which a list of the JDK gets an element.
         return call.name().matches("add(All|First|Last)?|set|replaceAll");
     }
 
@@ -94,6 +111,23 @@ final class MethodVariables {
 
     /** Whether the method changes the property of any object that a mapper would fill from this column. */
     boolean mayAssign(String column) {
+        return assigned.computeIfAbsent(column, key -> isNamedByStore(column) || isAssignedInCallee(column));
+    }
+
+    private boolean isAssignedInCallee(String column) {
+        return body.syntax().variables().stream()
+                .map(each -> body.types().type(each).content().name())
+                .distinct()
+                .flatMap(graph.module()::hierarchyOf)
+                .flatMap(Known::fields)
+                .filter(each -> each.field().name().equalsIgnoreCase(column.replace("_", "")))
+                .map(each -> FieldStores.of(graph, each))
+                .anyMatch(stores -> body.syntax().expressions().stream()
+                        .anyMatch(each -> !stores.at(body, each).isEmpty()));
+    }
+
+    /** This also finds the setters of a class that is not among the sources. */
+    private boolean isNamedByStore(String column) {
         return Stream.concat(
                         calls().filter(call -> call.name().startsWith("set")
                                         && call.arguments().size() == 1)
@@ -189,7 +223,8 @@ final class MethodVariables {
     boolean isStable(Expression value) {
         boolean accessor = value instanceof Expression.Call call
                 && call.arguments().isEmpty()
-                && !call.name().matches("next.*|.*And.*|toArray");
+                && !call.name().equals("toArray")
+                && !new StatefulMethods(graph).mayVary(body, call);
         return (accessor ? ((Expression.Call) value).receiver() : Optional.of(value))
                 .flatMap(scopes::variable)
                 .filter(variable -> !(variable.declaration() instanceof Field)

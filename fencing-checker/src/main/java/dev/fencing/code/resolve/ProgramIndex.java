@@ -317,8 +317,11 @@ public final class ProgramIndex {
 
     /** Whether a type is an exception, whose string arguments are messages. */
     public boolean isThrown(String qualified) {
+        // The sources show what their own classes extend, so only a library's class is judged by its name.
         return hasSupertype(
-                qualified, type -> type.endsWith("Exception") || type.endsWith("Error") || type.endsWith("Throwable"));
+                qualified,
+                name -> type(name).isEmpty()
+                        && (name.endsWith("Exception") || name.endsWith("Error") || name.endsWith("Throwable")));
     }
 
     /** Returns a field of a type or its supertypes among the sources. */

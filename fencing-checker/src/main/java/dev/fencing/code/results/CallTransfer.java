@@ -142,6 +142,7 @@ final class CallTransfer {
         if (arguments.isResult() && KotlinLibrary.testsForException(call.name())) {
             return Fact.UNRELATED;
         }
+        // A callee with a body has taken the result through its summary, so only a library's assertion gets it here.
         if (Callbacks.asserts(call.name()) && arguments.truth().isPresent()) {
             return arguments.equals(Fact.FALSE) ? fail(call, Exceptions.UNNAMED) : Fact.UNRELATED;
         }

@@ -19,12 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Indexes the syntax of a member. Method references and object creations are also presented as calls. */
 public final class BodySyntax {
     /** The name under which a constructor is called. */
     public static final String CONSTRUCTOR = "<init>";
+
+    final Predicate<Expression.Call> computesResult;
 
     private final Scopes scopes;
     private final IdentityHashMap<LocalVariable, Expression> reassigned = new IdentityHashMap<>();
@@ -38,6 +41,12 @@ public final class BodySyntax {
 
     /** Indexes methods, fields or types. The fields among them count as variables. */
     public BodySyntax(List<?> roots) {
+        this(roots, call -> false);
+    }
+
+    /** {@code computesResult} selects the calls whose source code shows that they do not just return an argument. */
+    public BodySyntax(List<?> roots, Predicate<Expression.Call> computesResult) {
+        this.computesResult = computesResult;
         scopes = new Scopes(roots);
         for (Object node : scopes.nodes) {
             if (node instanceof Expression each) {

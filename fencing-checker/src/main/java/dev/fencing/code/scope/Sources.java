@@ -57,7 +57,11 @@ public record Sources(BodySyntax syntax) {
         } else if (value instanceof Expression.Element element) {
             return listed(element.array());
         } else if (value instanceof Expression.Call call) {
-            return ofCall(call);
+            List<Expression> returned = ofCall(call);
+            // A method of the application may only share its name with a library's check for null.
+            return returned.isEmpty() || call.arguments().isEmpty() || !syntax.computesResult.test(call)
+                    ? returned
+                    : List.of();
         } else if (ENDS.contains(value.getClass())) {
             return List.of();
         }

@@ -175,7 +175,7 @@ public final class BodyCalls implements CallFacts {
 
     @Override
     public boolean mayStop(Expression call) {
-        return Callbacks.mayStop(Trees.methodOf(call))
+        return (Callbacks.mayStop(Trees.methodOf(call)) && !body.callees().hasBody(call))
                 || site(call).callee().filter(summaries::mayStop).isPresent();
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.locks.Locks;
 import dev.fencing.code.resolve.Member;
@@ -38,7 +39,7 @@ public final class ClaimValues implements LockedValues.Evaluated {
             traced = body.place()
                     .member()
                     .filter(Member::hasBody)
-                    .map(member -> new LockedValues(member, Locks.of(body.module()), this))
+                    .map(member -> new LockedValues(CallGraph.of(body.module()), member, Locks.of(body.module()), this))
                     .orElse(null);
         }
         return Optional.ofNullable(traced);

@@ -307,7 +307,8 @@ public final class MethodSummaries {
                         .anyMatch(each -> each instanceof Statement.Throw
                                 || (each instanceof Statement.Run run
                                         && run.expression() instanceof Expression.Call call
-                                        && Callbacks.mayStop(call.name())));
+                                        && Callbacks.mayStop(call.name())
+                                        && !body.callees().hasBody(call)));
     }
 
     /** Returns a test for the methods that are wanted or that call a wanted one, directly or not. */

@@ -17,6 +17,7 @@ import dev.fencing.code.scope.Sources;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ public final class BodyTypes {
         this.module = module;
         this.generics = new Generics(module);
         this.member = member;
-        this.syntax = new BodySyntax(List.of(member.method()));
+        this.syntax = new BodySyntax(List.of(member.method()), this::computesResult);
         this.self = new Expression.Name(member.method().span(), "this", Facts.NONE);
         this.inference = new TypeInference(this);
         this.callees = new Callees(this);
@@ -322,6 +323,10 @@ public final class BodyTypes {
             return List.of(Trees.nameOf(access));
         }
         String name = call.name();
+        if (call.arguments().isEmpty()) {
+            // The accessor of a record has the name of its component, even if that begins like a getter's.
+            return List.of(name, Names.property(name));
+        }
         int setter = name.startsWith("set") ? "set".length() : name.startsWith("with") ? "with".length() : 0;
         return call.arguments().size() > 1
                 ? List.of()
@@ -345,5 +350,23 @@ public final class BodyTypes {
                 .filter(type -> type.endsWith("Builder"))
                 .map(Names::parent)
                 .filter(type -> module.signature(type).isPresent());
+    }
+
+    /** Whether a call runs a method of the sources that may return anything but a parameter. */
+    private boolean computesResult(Expression.Call call) {
+        Method method = callees.of(call).flatMap(module.methods()::withBody).orElse(null);
+        if (method == null) {
+            return callees.hasSource(call);
+        }
+        BodySyntax code = new BodySyntax(List.of(method));
+        List<Parameter> passed = Containers.returnsEitherArgument(call.name())
+                ? method.parameters()
+                : method.parameters().stream().limit(1).toList();
+        return code.results(method).stream()
+                .flatMap(result -> code.sources().ends(result).stream())
+                .anyMatch(end -> code.isReassigned(end)
+                        || code.variable(end)
+                                .filter(each -> BodySyntax.position(passed, each.declaration()) >= 0)
+                                .isEmpty());
     }
 }

@@ -192,6 +192,12 @@ public final class Callees {
         return of(call).flatMap(found -> module.type(found.owner())).isPresent();
     }
 
+    /** Whether the sources have a body for a call. That body then decides what the call does, and not its name. */
+    public boolean hasBody(Expression call) {
+        return of(call).filter(callee -> !module.methods().namedBodies(callee).isEmpty())
+                .isPresent();
+    }
+
     /** Returns the type that declares the method, the receiver's type, or the class of a static import. */
     public Optional<String> owner(Expression.Call call) {
         return call.facts()
@@ -260,11 +266,20 @@ public final class Callees {
         return true;
     }
 
+    /** A logger is known by its type or its usual name. That name does not count for a method that does more. */
     public boolean logsItself(Expression.Call call) {
         return (call.receiver().orElse(null) instanceof Expression.Name name
                         && NonSqlMethods.isLoggerCall(name.name(), call.name())
-                        && !types.syntax().isReference(call))
+                        && !types.syntax().isReference(call)
+                        && of(call).filter(this::doesMoreThanLog).isEmpty())
                 || operations(call).contains(new Operation.Logs());
+    }
+
+    private boolean doesMoreThanLog(Callee method) {
+        boolean givesValue = !method.isVoid()
+                && !method.result().equals(method.owner())
+                && module.type(method.owner()).isPresent();
+        return givesValue || !method.epochs().isEmpty() || new DatabaseCallers(module).reachesStatement(method);
     }
 
     /** Returns what the library tables list for a call, method reference or object creation. */

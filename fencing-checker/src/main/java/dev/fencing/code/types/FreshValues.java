@@ -19,6 +19,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Proves that a value is a random UUID which is made anew each time that it is used, as a ticket must be. */
@@ -43,7 +44,15 @@ public final class FreshValues {
     /** The parameters that are being followed to their callers. */
     private final Set<Object> entered = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    private final Predicate<Mention> isShared;
+
     public FreshValues(ProgramIndex module) {
+        this(module, use -> false);
+    }
+
+    /** {@code isShared} tells whether another task claims with the value of a use too. */
+    public FreshValues(ProgramIndex module, Predicate<Mention> isShared) {
+        this.isShared = isShared;
         this.module = module;
         this.fields = new FinalFields(module);
     }
@@ -81,6 +90,9 @@ public final class FreshValues {
     /** Judges the value that some fields lead to. The object that has them must be new for each use, like a ticket. */
     private Optional<Repeated> trace(Mention use, List<KnownField> path) {
         Budget.spend(50);
+        if (isShared.test(use)) {
+            return Optional.of(new Repeated(use, "is made once for the claims of several tasks"));
+        }
         // A cycle of calls adds no value of its own.
         if (!active.add(use.at())) {
             return path.isEmpty() ? Optional.empty() : unproved(use);

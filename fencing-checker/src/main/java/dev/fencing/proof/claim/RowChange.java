@@ -9,7 +9,6 @@ import dev.fencing.write.Assignment;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,14 +16,6 @@ import java.util.stream.Stream;
  * that names the worker).
  */
 record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
-
-    /**
-     * Matches the usual names of the column that names the worker holding a job, such as {@code worker_id} or
-     * {@code locked_by}. Used only if the claim table does not declare that column.
-     */
-    private static final Pattern HOLDER_NAME = Pattern.compile(
-            "((lease|lock|claim|current|assigned)_?)?(worker|owner|holder|keeper|leader|claimant|who)(_?(id|name))?"
-                    + "|(locked|claimed|leased|held|owned|picked|taken|reserved|acquired)_?by|assigned_?to");
 
     RowChange {
         assignments = assignments.stream()
@@ -137,9 +128,7 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
         if (table.hasTicket() && assignment.column().equals(table.epochColumn())) {
             return true;
         }
-        return table.holderColumn()
-                .map(assignment.column()::equals)
-                .orElseGet(() -> HOLDER_NAME.matcher(assignment.column()).matches());
+        return HolderColumns.isOne(table, assignment.column());
     }
 
     static boolean isCleared(Tokens expression) {

@@ -55,7 +55,8 @@ public record StatementRole(
         Optional<TableName> checkedTable,
         Optional<RowWrite> rowWrite,
         Optional<RowRead> rowRead,
-        boolean changesJobs) {
+        boolean changesJobs,
+        Set<StatementTrait> traits) {
 
     /** The role of SQL that is not known. */
     public static final StatementRole UNKNOWN = new StatementRole(
@@ -68,7 +69,8 @@ public record StatementRole(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            false);
+            false,
+            Set.of());
 
     /** A bind parameter, as {@link dev.fencing.rule.Bindings#boundTo} identifies it. */
     public record Bind(String name, int ordinal) {
@@ -163,7 +165,8 @@ public record StatementRole(
                                         .flatMap(declarations::claim)
                                         .isPresent()
                                 && !(write instanceof Write.Insert insert
-                                        && !(insert.onExisting() instanceof Write.OnExisting.Upsert))));
+                                        && !(insert.onExisting() instanceof Write.OnExisting.Upsert))),
+                StatementTrait.of(sql, declarations));
     }
 
     private static ClaimOutput output(ParsedSql sql, JobRowCheck.Result result, Declarations declarations) {
@@ -197,6 +200,10 @@ public record StatementRole(
                         ClaimProof.moves((Write.ToTable) write, table, ProofRules.CODE, ClaimSetting.NONE, false)
                                 .stream())
                 .allMatch(Move::needsHeldJob);
+    }
+
+    public boolean has(StatementTrait trait) {
+        return traits.contains(trait);
     }
 
     public boolean enqueues() {
@@ -234,7 +241,8 @@ public record StatementRole(
                 checkedTable,
                 rowWrite,
                 rowRead,
-                changesJobs);
+                changesJobs,
+                traits);
     }
 
     /** Returns the parameters whose values a proof needs. */
@@ -272,7 +280,8 @@ public record StatementRole(
                         each.inserts(),
                         each.keyValues())),
                 rowRead.flatMap(each -> why.map(each::flawed)),
-                changesJobs);
+                changesJobs,
+                traits);
     }
 
     private static Optional<TableName> checkedTable(Write write, Declarations declarations) {

@@ -63,7 +63,10 @@ record ClaimCallbacks(WonClaims method) {
         ClaimExpressions expressions = new ClaimExpressions(method);
         List<Expression> arguments = call.arguments();
         String name = call.name();
-        if (arguments.isEmpty()) {
+        if (method.body().callees().hasBody(call) && !Callbacks.wraps(name)) {
+            // The names below are those of libraries. A factory at most hands on the job that it is given.
+            return unknown(call, path);
+        } else if (arguments.isEmpty()) {
             return List.of(
                     path.giving(Callbacks.wraps(name) || name.startsWith("empty") ? Plain.EMPTY : Plain.UNKNOWN));
         } else if (Callbacks.asserts(name)) {

@@ -76,6 +76,7 @@ public final class ClaimMethodCheck {
             new ClaimValues(body)
                     .traced()
                     .ifPresent(values -> new ClaimResultCheck(body, values, steps, summaries).check());
+            new RowMapperCheck(body, declared, steps, summaries).check();
         }
         Optional<Method> method = body.place().method();
         Optional<Annotation> annotation =

@@ -17,6 +17,7 @@ import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.DatabaseCallers;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import java.util.List;
@@ -214,13 +215,23 @@ final class JobWork {
         String owner = code instanceof Expression.New created ? body.qualified(created.type()) : typed.owner(call);
         Optional<CallSite> site = body.site(code);
         if (site.filter(CallSite::logs).isPresent()) {
+            if (!typed.targetsWithBody(call).isEmpty()) {
+                return typed.targetsWithBody(call).stream()
+                        .anyMatch(target -> working.get(target).contains(true));
+            }
             return IdleCalls.mayWriteFile(
                     owner,
                     call.receiver()
                             .map(each -> SourceText.compact(body.file(), each.span()))
                             .orElse(""));
-        } else if (claims(body, code) || (code instanceof Expression.New && IdleCalls.isException(owner))) {
+        } else if (claims(body, code)) {
             return false;
+        } else if (code instanceof Expression.New && graph.module().isThrown(owner)) {
+            // Its constructor may fill its own fields, and format a message.
+            return body.callees()
+                    .of(code)
+                    .filter(new DatabaseCallers(graph.module())::reachesStatement)
+                    .isPresent();
         }
         List<Member> targets = targets(body, code);
         if (!targets.isEmpty()) {

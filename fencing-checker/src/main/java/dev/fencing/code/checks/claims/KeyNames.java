@@ -2,6 +2,7 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.StatefulMethods;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
@@ -235,7 +236,7 @@ record KeyNames(MethodState body) {
         if (!body.executedBy(call).isEmpty()
                 || Callbacks.advancesCursor(method)
                 || Containers.mutates(method)
-                || functions.mayVary(typed, call)) {
+                || new StatefulMethods(graph).mayVary(typed, call)) {
             return unique(call.span());
         } else if (body.types().isStatic(call) || receiver == null) {
             if (arguments.stream()
@@ -249,9 +250,10 @@ record KeyNames(MethodState body) {
             }
             // A conversion of a key gives the same value each time, but a generator does not.
             return arguments.isEmpty() ? unique(call.span()) : KeyName.function(method, ofAll(arguments));
-        } else if (Containers.collects(method)
-                || (method.equals("get") && arguments.isEmpty())
-                || method.matches("stream|list|toArray|toString|orElseThrow")) {
+        } else if (typed.targetsWithBody(call).isEmpty()
+                && (Containers.collects(method)
+                        || (method.equals("get") && arguments.isEmpty())
+                        || method.matches("stream|list|toArray|toString|orElseThrow"))) {
             return of(receiver);
         } else if (method.equals("map") && arguments.size() == 1) {
             if (arguments.get(0) instanceof Expression.Reference getter) {

@@ -15,16 +15,22 @@ import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.ExternalEffects;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.View;
 import dev.fencing.code.results.FollowingCode;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
 import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.StatementRole;
@@ -242,7 +248,7 @@ public final class KnownWork {
         } else if (model.sql().isStatement(body, call)) {
             List<StatementRole> roles = rolesOf(body, call);
             return roles.isEmpty()
-                    ? !StatementApis.onlyReads(call.name())
+                    ? !isGeneratedQuery(body, call)
                     : roles.stream().anyMatch(each -> !isCheck(each) && each.output() != ClaimOutput.FOUND_ROWS);
         }
         return EffectCalls.sends(body, call)
@@ -251,6 +257,33 @@ public final class KnownWork {
                 || (model.isEntity(body.owner(call)) && !body.syntax().isUsed(call))
                 || body.targets(call).stream()
                         .anyMatch(each -> working.get(each).contains(true));
+    }
+
+    /** A name shows that a statement only reads if a library defines that name, or derives the query from it. */
+    private boolean isGeneratedQuery(TypedBody body, Expression.Call call) {
+        // jOOQ's fetch() also ends a DELETE that returns its rows.
+        boolean endsWrite = body.syntax()
+                .chain(call)
+                .map(Trees::methodOf)
+                .anyMatch(step -> ManagedEntities.deletes(step)
+                        || ManagedEntities.updates(step)
+                        || step.startsWith("insert")
+                        || ManagedEntities.insertsOrUpdates(step));
+        return StatementApis.onlyReads(call.name())
+                && !endsWrite
+                && body.targets(call).stream().allMatch(this::mayBeQuery);
+    }
+
+    private boolean mayBeQuery(Member declared) {
+        List<Annotation> annotations = declared.method().annotations();
+        if (declared.method().isVoid() || Names.hasAnnotation(annotations, StatementApis::marksWrite)) {
+            return false;
+        }
+        // A mapper's write can return only a count. javac sees no mapper file, so it leaves that case to the plugin.
+        return model.sql().declared().isRepository(declared.className())
+                || !Callee.COUNTS.contains(model.callee(declared).result())
+                || declared.isCompiled()
+                || View.of(model.module()) == View.ONE_MODULE;
     }
 
     private List<StatementRole> rolesOf(TypedBody body, Expression.Call call) {

@@ -340,6 +340,7 @@ public final class LastAcknowledgements {
         }
         String owner =
                 runner.receiver().map(each -> body.types().type(each).name()).orElse("");
+        // A runner of the application has been judged by its body above, so these names are a library's.
         boolean isTask =
                 Callbacks.takesRunnable(owner, "execute") && runner.name().matches("execute|submit");
         if (runner.name().equals("forEach")) {

@@ -1,8 +1,10 @@
 package dev.fencing.code.checks.claims;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.former.FormerClaimReports;
+import dev.fencing.code.execution.SharedTickets;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -112,7 +114,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
     }
 
     private Optional<String> whyRepeated(Member member, Optional<SqlUse.Bound> ticket) {
-        FreshValues fresh = new FreshValues(body.module());
+        FreshValues fresh = SharedTickets.freshValues(CallGraph.of(body.module()));
         Optional<Span> at = ticket.map(SqlUse.Bound::at);
         List<Parameter> parameters = member.method().parameters();
         for (int i = 0; i < parameters.size(); i++) {

@@ -11,16 +11,14 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.Branches;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.PassedConstants;
-import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Indirection;
@@ -187,28 +185,9 @@ public final class WorkerCallCheck {
                 .filter(work -> workers.contains(work.callee()))
                 .map(work -> work.call().span())
                 .filter(work -> work.end() < call.end())
-                .anyMatch(work -> !areAlternatives(graph.body(link.caller()).syntax(), work, call));
-    }
-
-    /** A dispatcher of commands runs a job in one branch, and cancels one in another. */
-    private static boolean areAlternatives(BodySyntax syntax, Span first, Span second) {
-        boolean areThenAndElse = syntax.nodes(Statement.If.class)
-                .anyMatch(each -> each.then().span().contains(first)
-                        && each.otherwise()
-                                .filter(other -> other.span().contains(second))
-                                .isPresent());
-        if (areThenAndElse) {
-            return true;
-        }
-        Predicate<Statement> hasEither =
-                code -> code.span().contains(first) || code.span().contains(second);
-        return Stream.concat(
-                        syntax.nodes(Statement.Choose.class).map(Statement.Choose::cases),
-                        syntax.nodes(Expression.Switch.class).map(Expression.Switch::cases))
-                .anyMatch(cases -> cases.stream()
-                                .filter(each -> each.body().stream().anyMatch(hasEither))
-                                .count()
-                        > 1);
+                // A dispatcher of commands runs a job in one branch, and cancels one in another.
+                .anyMatch(work ->
+                        !Branches.areAlternatives(graph.body(link.caller()).syntax(), work, call));
     }
 
     private boolean has(Member member, ClaimSteps.Search<Boolean> search) {

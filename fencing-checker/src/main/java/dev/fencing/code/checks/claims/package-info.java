@@ -9,6 +9,7 @@
  *
  * <ul>
  *   <li>{@link ClaimMethodCheck}: it claims nothing ({@code UnfencedClaim}).
+ *   <li>{@link RowMapperCheck}: it reads the epoch from another column ({@code EpochNotFromClaim}).
  *   <li>{@link TicketCheck}: its ticket may repeat ({@code UnfencedClaim}).
  *   <li>{@link ClaimResultCheck}: it ignores the count ({@code FencedResultIgnored}), or reads the epoch after the
  *       commit ({@code UnfencedClaim}).

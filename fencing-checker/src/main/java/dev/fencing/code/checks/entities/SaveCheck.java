@@ -266,6 +266,7 @@ public final class SaveCheck {
         }
         Set<Change.Origin> origins = orm.origins().saved(body, call);
         // Merging a new object with an assigned id may overwrite a row whose epoch nobody checked.
+        // The call is a save of a library, so its name tells an insert from a merge.
         return origins.isEmpty()
                 ? call.name().startsWith("persist")
                         || (call.name().startsWith("save")

@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
@@ -23,6 +24,7 @@ import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.check.StatementTrait;
 import dev.fencing.table.TableName;
 import java.util.Collections;
 import java.util.HashMap;
@@ -55,10 +57,23 @@ final class MissedChecks implements Goal, MissListener, StatementListener, GapLi
     private final Set<Site> committed = new LinkedHashSet<>();
     private final Set<Site> ofHolder = new HashSet<>();
     private final Map<Position, TableName> tables = new HashMap<>();
+    private final Optional<Member> hidingHelper;
     private boolean tellsCaller;
+    private boolean returnsAfterMiss;
 
     MissedChecks(TransactionModel model) {
+        this(model, Optional.empty());
+    }
+
+    /** With a helper that hides its missed check, this follows the writes to undeclared tables instead of new jobs. */
+    MissedChecks(TransactionModel model, Optional<Member> hidingHelper) {
         this.model = model;
+        this.hidingHelper = hidingHelper;
+    }
+
+    /** Whether the first method may return after a missed check. */
+    boolean returnsAfterMiss() {
+        return returnsAfterMiss;
     }
 
     /** Whether the first method returns a value of its own after a missed check. */
@@ -72,6 +87,16 @@ final class MissedChecks implements Goal, MissListener, StatementListener, GapLi
     Stream<WorkerFaults.Fault> followUps(Member first) {
         return committed.stream().filter(ofHolder::contains).map(site -> {
             Position statement = new Position(site.member(), site.at());
+            if (hidingHelper.isPresent()) {
+                return new WorkerFaults.Fault(
+                        Rule.FencedOutSwallowed,
+                        new Position(first, site.root()),
+                        statement,
+                        Objects.requireNonNull(tables.get(statement)),
+                        "The write at " + statement.describe() + " commits although the claim check in "
+                                + Gap.name(hidingHelper.get()) + " has found no row, so a stale worker makes it too.",
+                        "Let that method throw an unchecked exception if it finds no row, or return the answer and test it here.");
+            }
             return new WorkerFaults.Fault(
                     Rule.FencedOutSwallowed,
                     new Position(first, site.root()),
@@ -85,7 +110,8 @@ final class MissedChecks implements Goal, MissListener, StatementListener, GapLi
 
     @Override
     public boolean isReachedFrom(Member member) {
-        return (model.has(member, Effect.CHECKS) || model.has(member, Effect.ENQUEUES))
+        return (model.has(member, Effect.CHECKS)
+                        || model.has(member, hidingHelper.isPresent() ? Effect.DATABASE : Effect.ENQUEUES))
                 && !model.claimMethods().startsOwnJob(member);
     }
 
@@ -119,10 +145,31 @@ final class MissedChecks implements Goal, MissListener, StatementListener, GapLi
     @Override
     public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
         State state = result.state().withMissed(checked, false);
-        return enqueuedIn(statement)
+        return (hidingHelper.isPresent() ? writtenBeside(statement, state) : enqueuedIn(statement))
                 .map(table -> enqueue(statement, table, state))
                 .orElse(state)
                 .giving(result.value());
+    }
+
+    /** Returns the helper's claim table if a statement writes, in a transaction, a table that no other rule judges. */
+    private Optional<TableName> writtenBeside(Sent statement, State state) {
+        if (state.on(statement.connection()).isEmpty()
+                || statement.texts().stream().noneMatch(each -> each.role().has(StatementTrait.WRITES_UNDECLARED))) {
+            return Optional.empty();
+        }
+        return hidingHelper.flatMap(helper -> lockedBy(model, helper));
+    }
+
+    /** Returns the claim table in which a method or its callees check a claim with a locking query. */
+    static Optional<TableName> lockedBy(TransactionModel model, Member method) {
+        return Worklist.closure(
+                        List.of(method), next -> model.callees(next).filter(each -> model.has(each, Effect.CHECKS)))
+                .stream()
+                .flatMap(each -> model.statementsIn(each).stream())
+                .filter(StatementRole::readsClaims)
+                .flatMap(role -> role.check().stream())
+                .map(check -> model.sql().tableOf(check.table()))
+                .findFirst();
     }
 
     private Optional<TableName> enqueuedIn(Sent statement) {
@@ -174,6 +221,8 @@ final class MissedChecks implements Goal, MissListener, StatementListener, GapLi
 
     @Override
     public void returned(List<State.Result> results) {
+        returnsAfterMiss = results.stream()
+                .anyMatch(each -> each.state().marks().stream().anyMatch(Mark.Missed.class::isInstance));
         tellsCaller =
                 results.stream().map(each -> each.value().constant()).distinct().count() > 1
                         && results.stream()

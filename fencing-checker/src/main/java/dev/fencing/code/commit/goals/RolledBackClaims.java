@@ -78,7 +78,7 @@ final class RolledBackClaims implements Goal, CallListener, ClaimResultListener,
     @Override
     public boolean needs(Member callee, State state) {
         return (state.marks().contains(new Mark.RolledBack()) || isUncommitted(state))
-                && model.has(callee, Effect.CHECKS);
+                && (model.has(callee, Effect.CHECKS) || model.claimMethods().isGivenClaim(callee));
     }
 
     @Override
@@ -123,7 +123,11 @@ final class RolledBackClaims implements Goal, CallListener, ClaimResultListener,
                 text.role().rowWrite().ifPresent(each -> claimed.add(each.table()));
                 text.role().rowRead().ifPresent(each -> claimed.add(each.table()));
             }
-            return result;
+            // The claim method itself may hand on what its statements return.
+            if (isUncommitted(result.state())) {
+                return result.with(result.value().tainted(Set.of(Tracked.Taint.UNCOMMITTED)));
+            }
+            return statement.texts().stream().anyMatch(text -> text.role().locksClaims()) ? claimed(result) : result;
         }
         for (ExecutedSql.Sql text : statement.texts()) {
             text.role()

@@ -18,8 +18,10 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +82,8 @@ public final class WorkerFaults {
         }
         return found.computeIfAbsent(
                 member,
-                key -> Stream.concat(followUps(member), rolledBack(member))
+                key -> Stream.of(followUps(member), besideHiddenMiss(member), rolledBack(member))
+                        .flatMap(faults -> faults)
                         .distinct()
                         .toList());
     }
@@ -90,9 +93,19 @@ public final class WorkerFaults {
         if (!aboveLongClaims().contains(member)) {
             return false;
         }
+        return model.claims(member) || queuesItem(member);
+    }
+
+    private boolean queuesItem(Member member) {
         TypedBody body = model.graph().body(member);
         return body.syntax().calls().stream()
                 .anyMatch(call -> BackgroundWork.handsOverItem(body.owner(call), call.name()));
+    }
+
+    /** Whether a claim method may start the work itself, before it has returned. */
+    private boolean mayHandOver(Member claim) {
+        return model.effects().reachesCheck(claim)
+                || Worklist.closure(List.of(claim), model::callees).stream().anyMatch(this::queuesItem);
     }
 
     /** A caller with a transaction may still roll back, so the outermost one decides. */
@@ -107,6 +120,36 @@ public final class WorkerFaults {
         return prover.run(goal, member, model.spring().passage(member))
                 ? goal.followUps(member)
                 : limit(member, "the jobs that it enqueues depend on its claim check");
+    }
+
+    /**
+     * A helper that changes its job only if it can lock it, and returns nothing, leaves its caller no result to test.
+     */
+    private Stream<Fault> besideHiddenMiss(Member member) {
+        if (!model.mayBegin(member) || !isOfWorker(member) || mayBeInTransaction(member)) {
+            return Stream.empty();
+        }
+        Optional<Member> helper =
+                model.callees(member).filter(this::hidesMissedLock).findFirst();
+        if (helper.isEmpty()) {
+            return Stream.empty();
+        }
+        MissedChecks goal = new MissedChecks(model, helper);
+        return prover.run(goal, member, model.spring().passage(member))
+                ? goal.followUps(member)
+                : limit(member, "its writes depend on its claim check");
+    }
+
+    private boolean hidesMissedLock(Member helper) {
+        if (!helper.method().isVoid()
+                || !helper.hasBody()
+                || helper.isCompiled()
+                || !model.has(helper, Effect.BYPASSES_ENTITIES)
+                || MissedChecks.lockedBy(model, helper).isEmpty()) {
+            return false;
+        }
+        MissedChecks goal = new MissedChecks(model);
+        return !prover.run(goal, helper, model.spring().passage(helper)) || goal.returnsAfterMiss();
     }
 
     /**
@@ -153,17 +196,21 @@ public final class WorkerFaults {
                 : limit(member, "it uses its claim after a rollback");
     }
 
-    /** Returns the methods in and below which a transaction may go on after a claim method has returned. */
+    /** Returns the methods in and below which work may begin before its claim has committed. */
     private Set<Member> aboveLongClaims() {
         if (aboveLongClaims == null) {
             Set<Member> waiting = model.claimMethods().withWaitingCallers();
-            aboveLongClaims = model.waitingFor(waiting.stream()
-                    .filter(each -> declarations.claims().stream().anyMatch(this::repeatsEpochs)
+            boolean mayRepeat = declarations.claims().stream().anyMatch(this::repeatsEpochs);
+            aboveLongClaims = new HashSet<>(model.waitingFor(waiting.stream()
+                    .filter(each -> mayRepeat
                             && !model.claims(each)
                             && model.links().from(each).stream()
                                     .anyMatch(link ->
                                             waiting.contains(link.callee()) && model.mayBeginAround(each, link.call())))
-                    .toList());
+                    .toList()));
+            waiting.stream()
+                    .filter(each -> mayRepeat && model.claims(each) && mayHandOver(each))
+                    .forEach(aboveLongClaims::add);
         }
         return aboveLongClaims;
     }

@@ -25,6 +25,7 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.check.StatementTrait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -243,7 +244,10 @@ record DatabaseCalls(Interpreter run) {
         Tracked result = Containers.isValue(type.name()) ? value.with(Tracked.Handle.NONE) : value;
         Sent statement = new Sent(run.stack, run.checks, call, connection, sql);
         if (claims.isEmpty()) {
-            boolean isCandidate = result.claims().isEmpty()
+            // A claim's other values, such as the worker's name, are also those of jobs that it has not won.
+            boolean isSearch = roles.stream().anyMatch(role -> role.has(StatementTrait.SEARCHES_JOBS))
+                    || call.targets().stream().anyMatch(run.model.sql().declared()::derivesSearch);
+            boolean isCandidate = (result.claims().isEmpty() || isSearch)
                     && (roles.stream().anyMatch(StatementRole::readsClaims)
                             || run.model.sql().jobTableOf(type.content().name()).isPresent());
             return run.ownClaims.isClaim(statement, state)

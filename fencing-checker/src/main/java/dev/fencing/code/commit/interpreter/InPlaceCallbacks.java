@@ -38,9 +38,9 @@ import java.util.stream.Stream;
  * lines.parallelStream().forEach(line -> invoices.insert(line));   // on any thread
  * }</pre>
  *
- * <p>Only the methods that {@link CallbackUse} lists, and sequential streams, count. A callback for elements runs any
- * number of times, including never, so a check inside it proves nothing afterwards. All other callbacks are
- * {@link DetachedCode}.
+ * <p>Only the methods that {@link CallbackUse} lists, and sequential streams, count. A method of the application is
+ * interpreted instead, whatever its name is. A callback for elements runs any number of times, including never, so a
+ * check inside it proves nothing afterwards. All other callbacks are {@link DetachedCode}.
  */
 record InPlaceCallbacks(Interpreter run) {
 

@@ -61,7 +61,7 @@ record RowCalls(Interpreter run) {
     }
 
     private List<State.Result> set(Invocation call, KnownField field, State state) {
-        // Lombok's withStatus makes a copy.
+        // Only a generated method gets here, so its name says what it does. Lombok's withStatus makes a copy.
         boolean isSetter = call.name().startsWith("set")
                 || call.name().equals(field.field().name());
         return run.libraries.unknown(call, state).stream()
@@ -111,7 +111,7 @@ record RowCalls(Interpreter run) {
         } else if (receiver.object() instanceof RowValue.Column column
                 && call.name().startsWith("plus")
                 && run.tracker.rows().source(column.row()).mapping().isLease(column.attribute())) {
-            // A heartbeat plus a timeout is the end of the lease.
+            // A heartbeat plus a timeout is the end of the lease. A method with a body does not get here.
             return Optional.of(Tracked.from(call.operands()).holding(column));
         }
         return Optional.ofNullable(

@@ -298,7 +298,8 @@ record SourceCalls(Interpreter run) {
             result = result.with(result.value().ofEarlierJob());
         }
         boolean returnsUnclaimed =
-                result.value().claims().isEmpty() && !target.method().isVoid();
+                (result.value().claims().isEmpty() || (queries && run.model.has(target, Effect.SEARCHES_JOBS)))
+                        && !target.method().isVoid();
         boolean findsJobs = queries
                 && returnsUnclaimed
                 && (run.model.has(target, Effect.READS_JOBS) || run.model.sql().mayLeadToJob(invocation.type()));

@@ -2,6 +2,7 @@ package dev.fencing.code.commit.program;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.library.Containers;
@@ -19,8 +20,10 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +45,7 @@ public final class Buffers {
     private final Map<String, Boolean> fields = new HashMap<>();
     private final Map<String, Boolean> caches = new HashMap<>();
     private final Map<Member, Boolean> workers = new HashMap<>();
+    private final Fixpoint<Member, Boolean> keeping = new Fixpoint<>(method -> Set.of(keepsValue(method)));
 
     Buffers(TransactionModel model) {
         this.model = model;
@@ -169,15 +173,34 @@ public final class Buffers {
                 step.isPresent(); ) {
             Expression each = step.get();
             String method = Trees.methodOf(each);
-            boolean changes = PlainCalls.stores(method)
-                    || PlainCalls.addsUp(method)
-                    || syntax.change(each).isPresent();
+            List<Member> bodies = each instanceof Expression.Call call ? body.targetsWithBody(call) : List.of();
+            boolean changes = bodies.isEmpty()
+                    ? PlainCalls.stores(method)
+                            || PlainCalls.addsUp(method)
+                            || syntax.change(each).isPresent()
+                    : bodies.stream().anyMatch(target -> keeping.get(target).contains(true));
             if (changes
                     && (each instanceof Expression.Reference
                             || mayStoreJob(body, syntax.change(each).orElse(each)))) {
                 return true;
             }
             step = syntax.parent(each).filter(any -> syntax.consumer(each).isEmpty());
+        }
+        return false;
+    }
+
+    /** Whether a method may leave a value of a job in a field of its own object. */
+    private boolean keepsValue(Member method) {
+        TypedBody body = graph.body(method);
+        for (Expression each : body.syntax().expressions()) {
+            boolean keeps = each instanceof Expression.Call call
+                    ? Trees.isItself(body.receiver(call))
+                            && body.targetsWithBody(call).stream()
+                                    .anyMatch(target -> keeping.get(target).contains(true))
+                    : body.types().ownField(each).isPresent() && isFilledBy(new Mention(method, each));
+            if (keeps) {
+                return true;
+            }
         }
         return false;
     }

@@ -16,6 +16,8 @@ public enum Effect {
     CHECKS_IN_WRITE,
     /** It queries a claim table. */
     READS_JOBS,
+    /** It does so by neither a key nor an epoch. */
+    SEARCHES_JOBS,
     /** It tries to lock rows of a claim table, with a query that is no claim check. */
     LOCKS_JOBS,
     /** It locks one such row by its key. */

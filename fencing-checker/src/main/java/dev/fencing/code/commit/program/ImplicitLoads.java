@@ -72,6 +72,7 @@ public final class ImplicitLoads {
                         access instanceof Expression.Call call ? Names.property(call.name()) : Trees.nameOf(access))) {
             return false;
         }
+        // Only a generated accessor has a field below, so the name never judges a body.
         boolean isStore = access instanceof Expression.Call call
                 ? call.name().startsWith("set")
                 : body.syntax().change(access).isPresent();

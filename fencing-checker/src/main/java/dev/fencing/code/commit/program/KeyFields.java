@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.program;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.state.Identity;
 import dev.fencing.code.library.QueryResults;
@@ -51,7 +52,14 @@ public final class KeyFields {
 
     /** Returns the fields in which a constructor stores its arguments unchanged, by position. */
     public Map<Integer, KnownField> filledBy(TypedBody caller, Expression.Call call, String type) {
-        List<KnownField> fields = fields(type);
+        return filledBy(model.graph(), caller, call, type);
+    }
+
+    /** The same without a model of the transactions. */
+    public static Map<Integer, KnownField> filledBy(
+            CallGraph graph, TypedBody caller, Expression.Call call, String type) {
+        ProgramIndex module = graph.module();
+        List<KnownField> fields = fields(module, type);
         List<Member> constructors = caller.targets(call);
         Map<Integer, KnownField> filled = new HashMap<>();
         boolean isRecord = module.type(type).filter(Known::isRecord).isPresent();
@@ -59,13 +67,13 @@ public final class KeyFields {
                 && fields.size() == call.arguments().size()) {
             fields.forEach(field -> filled.put(filled.size(), field));
         } else if (constructors.size() == 1) {
-            TypedBody body = model.graph().body(constructors.get(0));
+            TypedBody body = graph.body(constructors.get(0));
             body.syntax()
                     .nodes(Expression.Assignment.class)
                     .forEach(store -> body.types()
                             .ownField(store.target())
-                            .ifPresent(field -> filled.put(
-                                    model.graph().parameter(new Mention(body.member(), store.value())), field)));
+                            .ifPresent(field ->
+                                    filled.put(graph.parameter(new Mention(body.member(), store.value())), field)));
             filled.keySet()
                     .removeIf(position ->
                             position < 0 || position >= call.arguments().size());
@@ -136,6 +144,10 @@ public final class KeyFields {
 
     /** Returns the instance fields of a class, in their order. */
     public List<KnownField> fields(String type) {
+        return fields(module, type);
+    }
+
+    private static List<KnownField> fields(ProgramIndex module, String type) {
         return module.hierarchyOf(type)
                 .flatMap(Known::fields)
                 .filter(field -> !field.isStatic())

@@ -15,6 +15,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.check.RowRead;
 import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.check.StatementTrait;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +89,8 @@ public final class MethodEffects {
             case LOADS_JOBS -> ofEntities;
             case INTERFERES, MAY_COMMIT -> ofControl;
             case CHECKS_IN_WRITE -> ofWrites;
-            case CHECKS, BYPASSES_ENTITIES, LOCKS_JOBS, LOCKS_KEY, READS_JOBS, ENQUEUES, UNSEEN -> ofStatements;
+            case CHECKS, BYPASSES_ENTITIES, LOCKS_JOBS, LOCKS_KEY, READS_JOBS, SEARCHES_JOBS, ENQUEUES, UNSEEN ->
+                ofStatements;
         };
     }
 
@@ -138,6 +140,9 @@ public final class MethodEffects {
         List<StatementRole> statements = model.sql().mayNameClaimTable(member) ? model.statementsIn(member) : List.of();
         for (StatementRole role : statements) {
             found.addAll(locks(role));
+            if (role.has(StatementTrait.SEARCHES_JOBS)) {
+                found.add(Effect.SEARCHES_JOBS);
+            }
             if (role.changesJobs()) {
                 found.add(Effect.BYPASSES_ENTITIES);
             }
@@ -160,6 +165,9 @@ public final class MethodEffects {
             if (model.sql().savesJob(body, call)) {
                 found.add(Effect.ENQUEUES);
             }
+        }
+        if (model.sql().declared().derivesSearch(member)) {
+            found.add(Effect.SEARCHES_JOBS);
         }
         if (View.of(model.module()) == View.ONE_MODULE && statements.isEmpty() && isUnseen(member)) {
             found.add(Effect.UNSEEN);

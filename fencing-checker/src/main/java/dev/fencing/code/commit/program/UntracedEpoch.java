@@ -95,6 +95,7 @@ public final class UntracedEpoch {
     private boolean hasOrigin;
     private boolean isRefuted;
     private boolean isMarked;
+    private boolean isOverwritten;
 
     private UntracedEpoch(TransactionModel model, Mention value) {
         this.model = model;
@@ -111,10 +112,12 @@ public final class UntracedEpoch {
             return Set.of();
         }
         UntracedEpoch epoch = new UntracedEpoch(model, value);
+        if (epoch.isRefuted || (epoch.isOverwritten && !new OverwrittenEpochs(model).onlyRenews(value))) {
+            return Set.of();
+        }
         return (epoch.lost.isEmpty()
                         ? Stream.of(new Position(value.member(), value.at().span()))
                         : epoch.lost.stream())
-                .filter(any -> !epoch.isRefuted)
                 .map(
                         at -> new Doubt(
                                 Premise.SAME_JOB,
@@ -241,6 +244,7 @@ public final class UntracedEpoch {
             pending.add(step.in(field.field().name(), true).to(body.receiver(access)));
             return;
         }
+        isOverwritten |= (isBean || field.isStatic()) && new OverwrittenEpochs(model).isReadAt(step.use(), field);
         Usages usages = new Usages(model.module());
         List<Mention> assigned = Stream.concat(
                         field.field().initializer().map(each -> new Mention(Member.of(field), each)).stream(),

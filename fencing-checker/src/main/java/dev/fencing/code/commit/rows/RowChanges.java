@@ -15,6 +15,7 @@ import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.code.execution.SharedTickets;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.PlainCalls;
@@ -132,7 +133,9 @@ public record RowChanges(RowTracker run) {
         }
         Optional<String> why = writtenValue(frame, change)
                 .filter(any -> run.rows.source(row).isCurrent())
-                .map(each -> new FreshValues(run.model.module()).repeated(each).map(FreshValues.Repeated::why))
+                .map(each -> SharedTickets.freshValues(run.model.graph())
+                        .repeated(each)
+                        .map(FreshValues.Repeated::why))
                 .orElse(Optional.of("is not known to be new"));
         return stored(
                 row,

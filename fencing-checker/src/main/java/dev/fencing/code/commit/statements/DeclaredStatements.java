@@ -22,6 +22,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.check.StatementTrait;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.SqlText;
@@ -52,6 +53,7 @@ public final class DeclaredStatements {
     private final ProgramIndex module;
     private final CallGraph graph;
     private final Map<Member, List<Sql>> known = new HashMap<>();
+    private final Map<Member, Boolean> searches = new HashMap<>();
 
     DeclaredStatements(ExecutedSql sql, DeclaredSql declaredSql) {
         this.sql = sql;
@@ -130,6 +132,19 @@ public final class DeclaredStatements {
                             ExecutedSql.epochAt(role, each.use(), each.text()));
                 })
                 .toList();
+    }
+
+    /** Whether a repository derives a query from a method's name that selects jobs by neither a key nor an epoch. */
+    public boolean derivesSearch(Member method) {
+        if (method.hasBody() || !isRepository(method.className()) || !of(method).isEmpty()) {
+            return false;
+        }
+        return searches.computeIfAbsent(
+                method,
+                key -> LockedQueries.derived(module, method).stream()
+                        .flatMap(query -> texts(declaredSql.bound(method, SqlText.of(query), Language.ENTITIES)))
+                        .anyMatch(each -> sql.roleIn(method, each.text(), each.use(), false)
+                                .has(StatementTrait.SEARCHES_JOBS)));
     }
 
     private List<Text> texts(Member method) {

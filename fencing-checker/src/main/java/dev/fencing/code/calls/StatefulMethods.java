@@ -1,0 +1,96 @@
+package dev.fencing.code.calls;
+
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.PlainCalls;
+import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells the methods that only compute from those that depend on state, or change it. */
+public record StatefulMethods(CallGraph graph) {
+
+    private record Stateful(Fixpoint<Member, Boolean> methods) {}
+
+    /** Whether two calls with the same operands may give different values. */
+    public boolean mayVary(TypedBody body, Expression.Call call) {
+        return body.targets(call).isEmpty()
+                ? Callbacks.givesNextValue(call.name())
+                : body.targetsWithBody(call).stream().anyMatch(this::reachesState);
+    }
+
+    private boolean reachesState(Member method) {
+        return graph.module()
+                .shared(
+                        Stateful.class,
+                        "",
+                        () -> new Stateful(new Fixpoint<>(each -> Set.of(
+                                usesState(graph.body(each)) || callees(each).anyMatch(this::reachesState)))))
+                .methods()
+                .get(method)
+                .contains(true);
+    }
+
+    public Stream<Member> callees(Member method) {
+        TypedBody body = graph.body(method);
+        return body.syntax().calls().stream().flatMap(each -> body.targetsWithBody(each).stream());
+    }
+
+    /** Whether a method, or one that it calls, may change its receiver, an argument, or an object in those. */
+    public boolean changesObject(Member method) {
+        return graph.module()
+                .shared(
+                        Stateful.class,
+                        "changes",
+                        () -> new Stateful(new Fixpoint<>(each -> Set.of(changesOperand(graph.body(each))))))
+                .methods()
+                .get(method)
+                .contains(true);
+    }
+
+    private boolean changesOperand(TypedBody body) {
+        return body.syntax().expressions().stream()
+                .flatMap(each -> changedBy(body, each))
+                .anyMatch(object ->
+                        !SharedObjects.of(graph).operandsBehind(body, object).isEmpty());
+    }
+
+    private Stream<Expression> changedBy(TypedBody body, Expression code) {
+        if (!(code instanceof Expression.Call call)) {
+            return Trees.changedBy(code)
+                    .filter(target -> body.syntax().variable(target).isEmpty())
+                    .map(target ->
+                            target instanceof Expression.Element element ? element.array() : body.receiver(target))
+                    .stream();
+        } else if (body.targetsWithBody(call).isEmpty()) {
+            return Containers.mutates(call.name()) || PlainCalls.stores(call.name()) || PlainCalls.addsUp(call.name())
+                    ? Stream.of(body.receiver(call))
+                    : Stream.empty();
+        }
+        return body.targetsWithBody(call).stream().anyMatch(this::changesObject)
+                ? Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
+                : Stream.empty();
+    }
+
+    private static boolean usesState(TypedBody body) {
+        BodySyntax syntax = body.syntax();
+        boolean changesField = !body.member().isConstructor()
+                && syntax.expressions().stream()
+                        .flatMap(each -> Trees.changedBy(each).stream())
+                        .anyMatch(each -> body.field(each).isPresent()
+                                && syntax.variable(each).isEmpty());
+        return changesField
+                || syntax.calls().stream()
+                        .filter(call -> body.targets(call).isEmpty())
+                        .anyMatch(call -> body.operations(call).stream().anyMatch(StatementApis::sends)
+                                || (Callbacks.givesNextValue(call.name())
+                                        && syntax.chain(call)
+                                                .noneMatch(each ->
+                                                        Trees.methodOf(each).equals("iterator"))));
+    }
+}
