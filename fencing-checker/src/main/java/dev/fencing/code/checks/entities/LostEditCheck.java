@@ -122,7 +122,8 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
                     table.name(),
                     "This edit writes every column of " + entity.in().type().name()
                             + ", so it can undo what a job has written to " + String.join(", ", undone) + ".",
-                    OrmMessages.updateDynamically(entity) + " Edit a loaded entity, because saving a detached copy still writes every column that differs.");
+                    OrmMessages.updateDynamically(entity)
+                            + " Edit a loaded entity, because saving a detached copy still writes every column that differs.");
         }
     }
 

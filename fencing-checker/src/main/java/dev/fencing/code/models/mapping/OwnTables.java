@@ -75,8 +75,9 @@ final class OwnTables {
         }
         List<TableName> doubtful = doubtful(type);
         String own = mappedName(type);
-boolean mayHaveAffix = doubtful.stream().anyMatch(each -> each.name().endsWith(own) || each.name().startsWith(own + "_"));
-return mayHaveAffix ? List.of() : doubtful;
+        boolean mayHaveAffix = doubtful.stream()
+                .anyMatch(each -> each.name().endsWith(own) || each.name().startsWith(own + "_"));
+        return mayHaveAffix ? List.of() : doubtful;
     }
 
     /** A naming strategy derives the name from the mapped one. For any other name, only the migrations can tell. */
