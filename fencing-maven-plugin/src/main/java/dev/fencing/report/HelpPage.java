@@ -59,7 +59,7 @@ public final class HelpPage {
             Map.entry("cli", "command-line"),
             Map.entry("compatibility", "upgrading"),
             Map.entry("exceptions", "spring"),
-            Map.entry("executions", "runtime"),
+            Map.entry("executions", "job-queue"),
             Map.entry("failover", "databases"),
             Map.entry("fenced-commits", "runtime"),
             Map.entry("fenced-transactions", "runtime"),

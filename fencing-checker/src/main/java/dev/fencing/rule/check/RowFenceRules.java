@@ -8,6 +8,7 @@ import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.InsertColumns;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.WrittenTable;
+import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.MisplacedOr;
@@ -43,9 +44,7 @@ record RowFenceRules(
                     .forFencedTable(
                             each, table, write.target(), verdict, corrected -> isFenced(corrected, write, table)));
         }
-        if (!write.isIndirect()
-                && reason(verdict).kind() == Reason.Kind.MATCHES_EQUAL
-                && !MisplacedOr.isOutermostIn(write.write())) {
+        if (mayMeanSecondWrite(write, table, verdict)) {
             diagnostic = diagnostic.map(each -> Messages.orSecondWrite(each, table));
         }
         if (notPermitted.isPresent()) {
@@ -75,6 +74,14 @@ record RowFenceRules(
                 ? Optional.empty()
                 : Optional.of(write.advisor(origin)
                         .adapt(Messages.neverFenced(bulk.kind(), table, write.wording()), table.name()));
+    }
+
+    /** A condition that requires an equal epoch would pass on a reentrant table, and never find a new claim's row. */
+    private static boolean mayMeanSecondWrite(DeclaredWrite write, FencedTable table, Verdict verdict) {
+        return reason(verdict).kind() == Reason.Kind.MATCHES_EQUAL
+                && !write.isIndirect()
+                && !MisplacedOr.isOutermostIn(write.write())
+                && !ClaimWrites.requiresValue(write.write(), table.epochColumn());
     }
 
     private boolean isFenced(Write.ToTable statement, DeclaredWrite context, FencedTable table) {
