@@ -489,6 +489,20 @@ class ChangedValues {
         return now();
     }
 
+    // expect: EpochNotFromClaim
+    @FencedWrite("inventory")
+    Object overloadWithLibraryName(String sku, boolean flag, @FencingEpoch long epoch) {
+        return jdbc.update(DELETE, sku, verifyNotNull(epoch, flag && sku != null));
+    }
+
+    static long verifyNotNull(long e, String s) {
+        return e;
+    }
+
+    static long verifyNotNull(long e, boolean s) {
+        return now();
+    }
+
     public static final List<String> PARTS = new ArrayList<>(List.of("sku = ?", "writer_epoch < ?"));
 
     void dropPart() {

@@ -1,5 +1,6 @@
 package dev.fencing.code.types;
 
+import dev.fencing.code.value.Callee;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
@@ -354,10 +355,17 @@ public final class BodyTypes {
 
     /** Whether a call runs a method of the sources that may return anything but a parameter. */
     private boolean computesResult(Expression.Call call) {
-        Method method = callees.of(call).flatMap(module.methods()::withBody).orElse(null);
-        if (method == null) {
-            return callees.hasSource(call);
+        if (!callees.hasSource(call)) {
+            return false;
         }
+        Callee named = callees.of(call).orElseThrow();
+        return Stream.concat(Stream.of(named), callees.ambiguousOverloads(call, named))
+                .map(module.methods()::bodies)
+                .anyMatch(bodies ->
+                        bodies.isEmpty() || bodies.stream().anyMatch(each -> computesResult(call, each.method())));
+    }
+
+    private static boolean computesResult(Expression.Call call, Method method) {
         BodySyntax code = new BodySyntax(List.of(method));
         List<Parameter> passed = Containers.returnsEitherArgument(call.name())
                 ? method.parameters()

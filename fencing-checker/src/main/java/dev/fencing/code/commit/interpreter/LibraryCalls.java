@@ -98,7 +98,10 @@ record LibraryCalls(Interpreter run) {
         boolean creates = call.name().equals(BodySyntax.CONSTRUCTOR);
         Tracked.Handle handle = run.handles.ofResult(call, type);
         if (call.arguments().isEmpty() && !isStatic) {
-            boolean measures = Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE;
+            // The application's own size() or count() may return any part of its object, even the epoch.
+            boolean measures = Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE
+                    && !frame.body().types().callees().hasSource(call.call())
+                    && frame.body().field(call.call()).isEmpty();
             State.Result part =
                     run.expressions.part(frame, call.call(), state.giving(measures ? Tracked.UNKNOWN : receiver));
             boolean unwraps = receiver.epoch() && Containers.isContainer(call.owner());
