@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,60 +44,73 @@ record ResultOrigins(
                         || ClaimCallers.of(body.module()).has(callee.name())
                         || IntStream.range(0, arguments.size()).anyMatch(i -> objects.carries(callee, i)));
         if (body.module().methods().namedBodies(callee).isEmpty()) {
+            // Without a body there is no summary, but a repository's query is known to read rows.
             return objects.carries(type) && new Finders(body).isQuery(call, callee)
                     ? foreign(call, type)
                     : Optional.empty();
-        } else if (!(mayBeEpoch || objects.carries(type))
-                || (result instanceof Value.Bean
-                        && body.inlined().containsKey(call)
-                        && foreignEpochs(callee, arguments).isEmpty())) {
+        } else if (!mayBeEpoch && !objects.carries(type)) {
+            return Optional.empty();
+        } else if (result instanceof Value.Bean
+                && body.inlined().containsKey(call)
+                && foreignEpochs(callee, arguments).isEmpty()) {
+            // The call was evaluated in place, so the fields of its result have their own origins.
             return Optional.empty();
         } else if (results.isForeign(callee, foreign) && !givesClaim(callee, arguments)) {
-            return givenBy(foreign, object, arguments).or(() -> foreign(call, type));
+            Stream<Value> given = foreign.stream()
+                    .flatMap(index ->
+                            index == EpochResults.RECEIVER ? object.stream() : Stream.of(arguments.get(index)));
+            return firstForeign(given).or(() -> foreign(call, type));
         }
-        return results.isClaim(callee, foreign)
-                        && (mayBeEpoch || objects.isUnmarkedRow(type.content().name()))
-                        && callee.epochs().isEmpty()
-                        && arguments.stream()
-                                .noneMatch(each -> each.origin("") instanceof Source.Unknown
-                                        && objects.isUnmarkedRow(type.content().name()))
-                ? Optional.of(Value.claim())
-                : Optional.empty();
+        String content = type.content().name();
+        boolean returnsClaim = results.isClaim(callee, foreign) && (mayBeEpoch || objects.isUnmarkedRow(content));
+        if (!returnsClaim || !callee.epochs().isEmpty()) {
+            return Optional.empty();
+        }
+        // A row without annotations may take its epoch from any argument.
+        boolean mayHaveOtherEpoch = arguments.stream().anyMatch(each -> each.origin("") instanceof Source.Unknown)
+                && objects.isUnmarkedRow(content);
+        return mayHaveOtherEpoch ? Optional.empty() : Optional.of(Value.claim());
     }
 
     /** Follows a foreign object through a library's containers and callbacks, and finds those that a library reads. */
     Optional<Value> withoutBody(Expression.Call call, Optional<Value> receiver, List<Value> arguments) {
         StaticType type = body.types().type(call);
-        StaticType content = type.content();
-        if (body.place().claims()
-                || (content.isKnown()
-                        && !content.isAny()
-                        && !content.isVariable()
-                        && !objects.carries(type)
-                        && !(type.isContainer() && types.holdsEpoch(content.name())))) {
+        if (body.place().claims() || !mayCarryEpoch(type)) {
             return Optional.empty();
         }
+        Stream<Value> parts = partsOfResult(call, receiver, arguments);
+        Finders finders = new Finders(body);
+        return finders.replacedEpoch(call, arguments)
+                .or(() -> firstForeign(parts))
+                .or(() ->
+                        finders.readsRows(call, evaluator.origins()::valueOf) ? foreign(call, type) : Optional.empty());
+    }
+
+    /** Returns the values that a library call may pass on in its result. */
+    private Stream<Value> partsOfResult(Expression.Call call, Optional<Value> receiver, List<Value> arguments) {
         Callbacks.Flow flow = Callbacks.flow(call.name());
         boolean keeps = flow == Callbacks.Flow.KEEP || flow == Callbacks.Flow.FILTER || flow == Callbacks.Flow.PEEK;
         List<Expression> callbacks =
                 call.arguments().stream().filter(Trees::isFunction).toList();
         Stream<Value> parts = Stream.of();
         if (!body.callees().hasSource(call)) {
-            parts = Stream.concat(
-                    receiver
-                            .filter(any -> callbacks.isEmpty() || keeps)
-                            .filter(each -> !(each instanceof Value.Bean))
-                            .stream(),
-                    arguments.stream().filter(any -> flow == Callbacks.Flow.KEEP));
+            if (callbacks.isEmpty() || keeps) {
+                parts = receiver.filter(each -> !(each instanceof Value.Bean)).stream();
+            }
+            if (flow == Callbacks.Flow.KEEP) {
+                parts = Stream.concat(parts, arguments.stream());
+            }
         }
         if (flow != Callbacks.Flow.FILTER && flow != Callbacks.Flow.PEEK) {
             parts = Stream.concat(parts, callbacks.stream().map(evaluator.origins()::valueOf));
         }
-        Finders finders = new Finders(body);
-        return finders.replacedEpoch(call, arguments)
-                .or(firstForeign(parts))
-                .or(() ->
-                        finders.readsRows(call, evaluator.origins()::valueOf) ? foreign(call, type) : Optional.empty());
+        return parts;
+    }
+
+    private boolean mayCarryEpoch(StaticType type) {
+        StaticType content = type.content();
+        boolean isOpen = !content.isKnown() || content.isAny() || content.isVariable();
+        return isOpen || objects.carries(type) || (type.isContainer() && types.holdsEpoch(content.name()));
     }
 
     /** The summary knows nothing of a number that is passed for a parameter without an annotation. */
@@ -110,16 +122,8 @@ record ResultOrigins(
                         && arguments.get(i).isClaim());
     }
 
-    private Optional<Value> givenBy(Set<Integer> positions, Optional<Value> object, List<Value> arguments) {
-        return positions.stream()
-                .flatMap(index -> index == EpochResults.RECEIVER ? object.stream() : Stream.of(arguments.get(index)))
-                .flatMap(each -> objects.foreign(each).stream())
-                .findFirst()
-                .map(Value.Plain::new);
-    }
-
-    private Supplier<Optional<Value>> firstForeign(Stream<Value> values) {
-        return () -> values.flatMap(each -> objects.foreign(each).stream())
+    private Optional<Value> firstForeign(Stream<Value> values) {
+        return values.flatMap(each -> objects.foreign(each).stream())
                 .findFirst()
                 .map(Value.Plain::new);
     }
@@ -131,8 +135,9 @@ record ResultOrigins(
                 .orElse(type)
                 .content();
         String name = content.isKnown() ? Names.simple(content.name()) : "row";
-        return Optional.<Value>of(new Value.Plain(Origins.foreign(name, evaluator.written(call.span()))))
-                .filter(any -> !body.place().claims());
+        return body.place().claims()
+                ? Optional.empty()
+                : Optional.of(new Value.Plain(Origins.foreign(name, evaluator.written(call.span()))));
     }
 
     private StaticType resultType(Expression.Call call, Callee callee) {
@@ -145,9 +150,9 @@ record ResultOrigins(
         IntStream.range(0, arguments.size())
                 .filter(i -> objects.foreign(arguments.get(i)).isPresent() && objects.carries(callee, i))
                 .forEach(positions::add);
-        object.flatMap(objects::foreign)
-                .filter(any -> objects.carries(callee.owner()))
-                .ifPresent(any -> positions.add(EpochResults.RECEIVER));
+        if (object.flatMap(objects::foreign).isPresent() && objects.carries(callee.owner())) {
+            positions.add(EpochResults.RECEIVER);
+        }
         return positions;
     }
 

@@ -34,8 +34,10 @@ record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
     private record Strings(Map<Member, List<SqlUse>> byMethod) {}
 
     Optional<Value> getter(Expression.Call call) {
+        if (!call.arguments().isEmpty()) {
+            return Optional.empty();
+        }
         return call.receiver()
-                .filter(any -> call.arguments().isEmpty())
                 .flatMap(object -> read(
                         call, object, type -> new ConstantObjects(body, evaluator).returnedField(type, call.name())));
     }
@@ -56,18 +58,24 @@ record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
                         .flatMap(field -> module.field(type.type().qualifiedName(), field))
                         .filter(found -> found.in().isSame(type)))
                 .filter(field -> Names.isTextType(field.field().type()))
-                .flatMap(field -> statements(object, field)
-                        .filter(SqlValues::isWhole)
-                        .flatMap(Value.DeclaredText::textOf)
-                        .map(text -> new Value.DeclaredText(new TextExpression.Constant(
-                                field.qualifiedName(), body.seen(access.span()).start(), text, false))));
+                .flatMap(field -> declaredText(access, object, field));
+    }
+
+    /** Only a whole statement has been checked where the object received it. */
+    private Optional<Value> declaredText(Expression access, Expression object, KnownField field) {
+        return statements(object, field)
+                .filter(SqlValues::isWhole)
+                .flatMap(Value.DeclaredText::textOf)
+                .map(text -> new Value.DeclaredText(new TextExpression.Constant(
+                        field.qualifiedName(), body.seen(access.span()).start(), text, false)));
     }
 
     /** The object may be any that a setter is called on, so what every call of one passes is a possible value. */
     private Optional<Value> statements(Expression object, KnownField field) {
         Optional<List<Mention>> created =
                 new Creations(body.module()).of(new Mention(body.types().member(), object), field.in());
-        Optional<List<Mention>> set = created.flatMap(any -> new Setters(body.module()).arguments(field));
+        Setters setters = new Setters(body.module());
+        Optional<List<Mention>> set = created.isPresent() ? setters.arguments(field) : Optional.empty();
         if (set.isEmpty()) {
             return Optional.empty();
         }
@@ -78,7 +86,8 @@ record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
                     .arguments().stream()
                             .map(argument -> passed(creation.member(), argument))
                             .toList();
-            if (!arguments.isEmpty() || !new Setters(body.module()).startsEmpty(field)) {
+            // An object that starts without a statement has only those of its setters.
+            if (!arguments.isEmpty() || !setters.startsEmpty(field)) {
                 values.add(evaluator
                         .fields()
                         .constructed(field.in(), arguments, field.field().name()));

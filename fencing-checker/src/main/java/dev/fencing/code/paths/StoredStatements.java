@@ -21,6 +21,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.FencedTable;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -55,19 +56,7 @@ public final class StoredStatements {
             OrmAnalysis orm, Map<Member, List<PathWrite>> writes, List<NamedWrite> named, Paths.Allowances allows) {
         this.graph = orm.graph();
         this.allows = allows;
-        writes.forEach((member, own) -> own.stream()
-                .filter(write -> !write.reach().table().hasEpochColumn())
-                .forEach(write -> {
-                    if (!member.hasBody()) {
-                        ofMapperMethod(member, write, writes);
-                    } else if (write.ofStatement().isPresent()
-                            || write.sql().isPresent()
-                            || write.site().isEmpty()
-                            || (write.rule() == Rule.UnverifiableWrite
-                                    && write.reach().open().isEmpty())) {
-                        ofCode(member, write);
-                    }
-                }));
+        writes.forEach((member, own) -> own.forEach(write -> follow(member, write, writes)));
         for (NamedWrite each : named) {
             each.finding()
                     .table()
@@ -79,20 +68,20 @@ public final class StoredStatements {
 
     /** Returns the writes that a member executes, given those that were found in it. */
     public List<PathWrite> in(Member member, List<PathWrite> found) {
-        Stream<PathWrite> own = found.stream()
-                .filter(each -> !moved.contains(new Key(member, each)))
-                // The statement explains the call that runs it.
-                .filter(each -> each.rule() != Rule.UnverifiableWrite
-                        || !carried.getOrDefault(member, Map.of()).containsKey(new Key(member, each)))
-                .map(each -> withoutRunner.contains(new Key(member, each))
-                                && each.indirection().isEmpty()
-                        ? each.through(Optional.of(Indirection.WITHOUT_RUNNER))
-                        : each);
-        return Stream.concat(
-                        own,
-                        carried.getOrDefault(member, Map.of()).values().stream()
-                                .map(each -> each.in(graph.body(member).syntax())))
-                .toList();
+        Map<Key, PathWrite> executed = carried.getOrDefault(member, Map.of());
+        List<PathWrite> all = new ArrayList<>();
+        for (PathWrite write : found) {
+            Key key = new Key(member, write);
+            // The statement explains the call that runs it.
+            boolean isExplained = write.rule() == Rule.UnverifiableWrite && executed.containsKey(key);
+            if (!moved.contains(key) && !isExplained) {
+                boolean lacksRunner =
+                        withoutRunner.contains(key) && write.indirection().isEmpty();
+                all.add(lacksRunner ? write.through(Optional.of(Indirection.WITHOUT_RUNNER)) : write);
+            }
+        }
+        executed.values().forEach(each -> all.add(each.in(graph.body(member).syntax())));
+        return List.copyOf(all);
     }
 
     /** Returns the places in a member whose SQL has turned out to be such a statement. */
@@ -103,6 +92,20 @@ public final class StoredStatements {
     /** Returns the findings of other files whose statements are reported where they run instead. */
     public Set<Finding> followed() {
         return followed;
+    }
+
+    private void follow(Member member, PathWrite write, Map<Member, List<PathWrite>> writes) {
+        if (write.reach().table().hasEpochColumn()) {
+            return;
+        }
+        boolean hasStatement = write.ofStatement().isPresent() || write.sql().isPresent();
+        boolean isUnknown =
+                write.rule() == Rule.UnverifiableWrite && write.reach().open().isEmpty();
+        if (!member.hasBody()) {
+            ofMapperMethod(member, write, writes);
+        } else if (hasStatement || isUnknown || write.site().isEmpty()) {
+            ofCode(member, write);
+        }
     }
 
     private void ofCode(Member member, PathWrite write) {
@@ -116,34 +119,28 @@ public final class StoredStatements {
         boolean allowed = !calls.isEmpty()
                 && Links.of(graph).above(Stream.of(member)).stream()
                         .anyMatch(each -> allows.test(each, table, write.rule()));
+        // The write leaves this place only if every call that runs it is known.
         if (runners.areAll() && calls.size() == runners.calls().size() && !allowed) {
             (calls.isEmpty() ? withoutRunner : moved).add(new Key(member, write));
         } else if (!calls.isEmpty() || (runners.isStored() && runners.isLost())) {
             withoutRunner.add(new Key(member, write));
         }
         for (Mention call : calls) {
-            Finding at = write.ofStatement()
-                    .orElseGet(() -> new Problem(
-                                    write.rule(),
-                                    write.at().span(),
-                                    Optional.of(table.name().toString()),
-                                    "",
-                                    Optional.empty())
-                            .in(member.in().file()));
-            Place place = new Place(
-                    member.className(),
-                    member.in().type().name(),
-                    member.in().file().text(),
-                    at.in(CodeSummaries.of(graph).of(member, write, List.of())));
-            carry(
-                    call,
-                    new Reach(
-                            table,
-                            write.reach().onJobConnection() && runners.usesJobPool(),
-                            write.reach().managed()),
-                    Optional.of(Indirection.ofStored(place, write.sql(), write.indirection(), allowed)),
-                    List.of());
+            Indirection how = Indirection.ofStored(place(member, write), write.sql(), write.indirection(), allowed);
+            boolean onJobConnection = write.reach().onJobConnection() && runners.usesJobPool();
+            carry(call, new Reach(table, onJobConnection, write.reach().managed()), Optional.of(how), List.of());
         }
+    }
+
+    private Place place(Member member, PathWrite write) {
+        Optional<String> table = Optional.of(write.reach().table().name().toString());
+        Problem blank = new Problem(write.rule(), write.at().span(), table, "", Optional.empty());
+        Finding at = write.ofStatement().orElseGet(() -> blank.in(member.in().file()));
+        return new Place(
+                member.className(),
+                member.in().type().name(),
+                member.in().file().text(),
+                at.in(CodeSummaries.of(graph).of(member, write, List.of())));
     }
 
     /** The statement of a mapper's method can also be run by its id. */
@@ -151,19 +148,18 @@ public final class StoredStatements {
         if (write.reach().managed()) {
             return;
         }
-        names().values(new Name(
-                        Kind.MAPPER_STATEMENT,
-                        method.className() + "." + method.method().name()))
-                .map(id -> new Runners(graph, id, true))
-                .forEach(runners -> runners.calls().stream()
-                        .filter(call -> writes.getOrDefault(call.member(), List.of()).stream()
-                                .noneMatch(each ->
-                                        each.at().span().equals(call.at().span())))
-                        .forEach(call -> carry(
-                                call,
-                                new Reach(write.reach().table(), runners.usesJobPool(), false),
-                                write.indirection(),
-                                write.statements())));
+        String id = method.className() + "." + method.method().name();
+        names().values(new Name(Kind.MAPPER_STATEMENT, id)).forEach(use -> {
+            Runners runners = new Runners(graph, use, true);
+            for (Mention call : runners.calls()) {
+                List<PathWrite> known = writes.getOrDefault(call.member(), List.of());
+                if (known.stream()
+                        .noneMatch(each -> each.at().span().equals(call.at().span()))) {
+                    Reach reach = new Reach(write.reach().table(), runners.usesJobPool(), false);
+                    carry(call, reach, write.indirection(), write.statements());
+                }
+            }
+        });
     }
 
     private void ofFile(NamedWrite write, FencedTable table) {
@@ -181,8 +177,10 @@ public final class StoredStatements {
         calls.forEach(call -> carry(call, new Reach(table, true, false), how, List.of()));
         searches.forEach(each ->
                 each.calls().forEach(call -> carry(call, new Reach(table, each.usesJobPool(), false), how, List.of())));
-        if ((!calls.isEmpty()
-                        || searches.stream().anyMatch(each -> !each.calls().isEmpty()))
+        boolean isRun = !calls.isEmpty()
+                || searches.stream().anyMatch(each -> !each.calls().isEmpty());
+        // The file keeps its finding if an unknown call may run the statement too.
+        if (isRun
                 && searches.stream().noneMatch(Runners::isLost)
                 && write.names().stream().noneMatch(names()::isComputed)) {
             followed.add(finding);

@@ -24,15 +24,14 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * What a SQL string does to the transaction in which it runs.
@@ -111,62 +110,77 @@ public record StatementRole(
         List<Write> writes = sql.writes();
         boolean isOne = IntStream.range(0, tokens.size() - 1).noneMatch(at -> tokens.is(at, ";"));
         boolean isQuery = writes.isEmpty();
-        JobRowCheck.Result result = isOne && isQuery
-                ? JobRowCheck.of(tokens, declarations, isLocked)
-                : isOne && writes.size() == 1 && (tokens.is(0, "UPDATE") || tokens.is(0, "DELETE"))
-                        ? JobRowCheck.of(writes.get(0), declarations)
-                        : new JobRowCheck.Absent();
+        boolean isOneWrite = isOne && writes.size() == 1;
+        JobRowCheck.Result result = new JobRowCheck.Absent();
+        if (isOne && isQuery) {
+            result = JobRowCheck.of(tokens, declarations, isLocked);
+        } else if (isOneWrite && (tokens.is(0, "UPDATE") || tokens.is(0, "DELETE"))) {
+            result = JobRowCheck.of(writes.get(0), declarations);
+        }
         boolean namesClaims = declarations.claims().stream()
                 .anyMatch(table -> tokens.list().stream()
                         .map(tokens::nameOf)
                         .anyMatch(table.name().name()::equals));
+        boolean readsClaims = isQuery && namesClaims;
+        boolean locksClaims = namesClaims && (!isQuery || isLocked || TableReads.locksRows(sql));
+        Optional<TableName> checkedTable = writes.stream()
+                .flatMap(write -> checkedTable(write, declarations).stream())
+                .findFirst();
+        Optional<RowWrite> rowWrite = writes.stream()
+                .flatMap(write -> JobRowWrite.of(write, declarations).stream())
+                .findFirst()
+                .map(each -> rowWriteOf(sql, each, isOneWrite));
+        Optional<RowRead> rowRead = isOne && readsClaims
+                ? JobRowQuery.of(tokens, declarations).map(each -> RowRead.of(each, tokens, isLocked))
+                : Optional.empty();
         return new StatementRole(
-                result instanceof JobRowCheck.Checked checked
-                        ? Optional.of(new Check(
-                                checked.table(),
-                                binds(tokens, checked.key()),
-                                checked.hasKey(),
-                                bind(tokens, checked.epoch()),
-                                checked.key().isEmpty() ? keyValues(sql, checked.table()) : Set.of(),
-                                checked.returned() == JobRowCheck.Returned.WHOLE_ROW,
-                                needsHeldJob(writes, checked.table()),
-                                writes.stream().anyMatch(each -> ClaimWrites.increments(checked.table(), each)),
-                                false))
-                        : Optional.empty(),
+                result instanceof JobRowCheck.Checked checked ? Optional.of(checkOf(sql, checked)) : Optional.empty(),
                 result instanceof JobRowCheck.Flawed flawed ? Optional.of(flawed.why()) : Optional.empty(),
-                isQuery && namesClaims,
+                readsClaims,
                 output(sql, result, declarations),
                 !Commits.areRuledOut(sql),
-                namesClaims && (!isQuery || isLocked || TableReads.locksRows(sql)),
-                writes.stream()
-                        .flatMap(write -> checkedTable(write, declarations).stream())
-                        .findFirst(),
-                writes.stream()
-                        .flatMap(write -> JobRowWrite.of(write, declarations).stream())
-                        .findFirst()
-                        .map(each -> isOne && writes.size() == 1
-                                ? new RowWrite(
-                                        each.table(),
-                                        each.key().stream()
-                                                .map(key -> bind(tokens, key))
-                                                .toList(),
-                                        each.rows() != JobRowWrite.Rows.ANY,
-                                        each.rows() == JobRowWrite.Rows.ONE,
-                                        grants(writes.get(0), each.table()),
-                                        each.sharesEpoch(),
-                                        writes.get(0) instanceof Write.Insert,
-                                        keyValues(sql, each.table()))
-                                : new RowWrite(each.table(), List.of(), false, false, false, true, false, Set.of())),
-                isOne && isQuery && namesClaims
-                        ? JobRowQuery.of(tokens, declarations).map(each -> RowRead.of(each, tokens, isLocked))
-                        : Optional.empty(),
-                writes.stream()
-                        .anyMatch(write -> Target.tableOf(write)
-                                        .flatMap(declarations::claim)
-                                        .isPresent()
-                                && !(write instanceof Write.Insert insert
-                                        && !(insert.onExisting() instanceof Write.OnExisting.Upsert))),
+                locksClaims,
+                checkedTable,
+                rowWrite,
+                rowRead,
+                writes.stream().anyMatch(write -> changesJob(write, declarations)),
                 StatementTrait.of(sql, declarations));
+    }
+
+    private static Check checkOf(ParsedSql sql, JobRowCheck.Checked checked) {
+        return new Check(
+                checked.table(),
+                binds(sql.tokens(), checked.key()),
+                checked.hasKey(),
+                bind(sql.tokens(), checked.epoch()),
+                checked.key().isEmpty() ? keyValues(sql, checked.table()) : Set.of(),
+                checked.returned() == JobRowCheck.Returned.WHOLE_ROW,
+                needsHeldJob(sql.writes(), checked.table()),
+                sql.writes().stream().anyMatch(each -> ClaimWrites.increments(checked.table(), each)),
+                /* isAssumed= */ false);
+    }
+
+    private static RowWrite rowWriteOf(ParsedSql sql, JobRowWrite found, boolean isAlone) {
+        if (!isAlone) {
+            // The rest of the string may write any other row, so only the table is certain.
+            return new RowWrite(found.table(), List.of(), false, false, false, true, false, Set.of());
+        }
+        Write write = sql.writes().get(0);
+        return new RowWrite(
+                found.table(),
+                found.key().stream().map(key -> bind(sql.tokens(), key)).toList(),
+                /* isOneRow= */ found.rows() != JobRowWrite.Rows.ANY,
+                /* alwaysWrites= */ found.rows() == JobRowWrite.Rows.ONE,
+                grants(write, found.table()),
+                found.sharesEpoch(),
+                write instanceof Write.Insert,
+                keyValues(sql, found.table()));
+    }
+
+    private static boolean changesJob(Write write, Declarations declarations) {
+        boolean onlyAdds =
+                write instanceof Write.Insert insert && !(insert.onExisting() instanceof Write.OnExisting.Upsert);
+        return Target.tableOf(write).flatMap(declarations::claim).isPresent() && !onlyAdds;
     }
 
     private static ClaimOutput output(ParsedSql sql, JobRowCheck.Result result, Declarations declarations) {
@@ -176,12 +190,12 @@ public record StatementRole(
                     : ClaimOutput.FOUND_ROWS;
         }
         Write write = sql.writes().get(0);
+        ClaimOutput usual = sql.tokens().hasAny("RETURNING", "OUTPUT") ? ClaimOutput.CHANGED_ROWS : ClaimOutput.COUNT;
+        Optional<ClaimTable> table = Target.tableOf(write).flatMap(declarations::claim);
         // A check has found its row whatever it stores there.
-        return Target.tableOf(write)
-                .flatMap(declarations::claim)
-                .filter(any -> !(result instanceof JobRowCheck.Checked))
-                .map(table -> ClaimOutput.of(sql.tokens(), write, table))
-                .orElse(sql.tokens().hasAny("RETURNING", "OUTPUT") ? ClaimOutput.CHANGED_ROWS : ClaimOutput.COUNT);
+        return table.isEmpty() || result instanceof JobRowCheck.Checked
+                ? usual
+                : ClaimOutput.of(sql.tokens(), write, table.get());
     }
 
     private static Set<String> keyValues(ParsedSql sql, ClaimTable table) {
@@ -247,38 +261,28 @@ public record StatementRole(
 
     /** Returns the parameters whose values a proof needs. */
     public List<Bind> binds() {
-        return Stream.concat(
-                        check.stream()
-                                .flatMap(each -> Stream.concat(
-                                        each.key().values().stream(),
-                                        Stream.of(each.epoch()).filter(Predicate.not(Bind.UNKNOWN::equals)))),
-                        Stream.concat(
-                                rowWrite.stream().flatMap(each -> each.key().stream()),
-                                rowRead.stream()
-                                        .flatMap(each ->
-                                                Stream.concat(each.key().stream(), each.parameters().stream()))))
-                .toList();
+        List<Bind> all = new ArrayList<>();
+        check.ifPresent(each -> all.addAll(each.key().values()));
+        check.map(Check::epoch).filter(epoch -> !epoch.equals(Bind.UNKNOWN)).ifPresent(all::add);
+        rowWrite.ifPresent(each -> all.addAll(each.key()));
+        rowRead.ifPresent(each -> all.addAll(each.key()));
+        rowRead.ifPresent(each -> all.addAll(each.parameters()));
+        return List.copyOf(all);
     }
 
     /** Returns the role of the same statement where its result cannot be trusted. */
     public StatementRole withoutCheck(Optional<String> why) {
+        Optional<RowWrite> ofAnyRow = rowWrite.map(each -> new RowWrite(
+                each.table(), List.of(), false, false, false, each.sharesEpoch(), each.inserts(), each.keyValues()));
         return new StatementRole(
                 Optional.empty(),
-                check.flatMap(any -> why).or(() -> flaw),
+                check.isPresent() && why.isPresent() ? why : flaw,
                 readsClaims,
                 output,
                 mayCommit,
                 locksClaims,
                 checkedTable,
-                rowWrite.map(each -> new RowWrite(
-                        each.table(),
-                        List.of(),
-                        false,
-                        false,
-                        false,
-                        each.sharesEpoch(),
-                        each.inserts(),
-                        each.keyValues())),
+                ofAnyRow,
                 rowRead.flatMap(each -> why.map(each::flawed)),
                 changesJobs,
                 traits);

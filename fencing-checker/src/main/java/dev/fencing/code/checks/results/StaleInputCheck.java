@@ -70,7 +70,7 @@ public final class StaleInputCheck {
             return;
         }
         for (Expression read : body.callsInOrder()) {
-            if (leased.stream().noneMatch(code -> code.contains(read.span())) && reads.isOne(body, read)) {
+            if (!isInside(read, leased) && reads.isOne(body, read)) {
                 Taint taint = taint(body, Set.of(), Set.of(read.span()), leased);
                 Optional<String> versioned = Optional.of(
                                 body.types().type(read).content().name())
@@ -110,13 +110,21 @@ public final class StaleInputCheck {
                 .toList();
     }
 
+    private static boolean isInside(Expression expression, List<Span> leased) {
+        return leased.stream().anyMatch(code -> code.contains(expression.span()));
+    }
+
     private boolean takesLease(Callee callee) {
-        return summaries.isJob(callee)
-                || (module.type(callee.owner())
-                                .filter(in -> module.mentions().contains(in.file(), "dev.fencing.runtime"))
-                                .isPresent()
-                        && summaries.bodies(callee).stream()
-                                .anyMatch(body -> !leased(body).isEmpty()));
+        if (summaries.isJob(callee)) {
+            return true;
+        }
+        // Evaluating a body is costly, so only files that name the runtime are searched.
+        boolean namesRuntime = module.type(callee.owner())
+                .filter(in -> module.mentions().contains(in.file(), "dev.fencing.runtime"))
+                .isPresent();
+        return namesRuntime
+                && summaries.bodies(callee).stream()
+                        .anyMatch(body -> !leased(body).isEmpty());
     }
 
     /** What is read under the lease is fresh, even if an earlier value selects it. */
@@ -129,7 +137,7 @@ public final class StaleInputCheck {
                 .forEach(part -> identifiers.add(SourceText.compact(body.file(), part.span())));
         for (Expression each : body.callsInOrder()) {
             if (each instanceof Expression.Call call
-                    && leased.stream().anyMatch(code -> code.contains(call.span()))
+                    && isInside(call, leased)
                     && reads.isOne(body, call)
                     && !summaries.sharesClaim(
                             Objects.requireNonNull(body.calls().get(call)))) {
@@ -145,12 +153,11 @@ public final class StaleInputCheck {
     }
 
     private Stream<Expression> stores(MethodState body, Stale stale, List<Span> leased) {
-        Predicate<Expression> inside = each -> leased.stream().anyMatch(code -> code.contains(each.span()));
         Stream<Expression> calls = body.callsInOrder().stream()
-                .filter(call -> (inside.test(call) && storesItself(body, call, stale))
-                        || passesOn(body, call, stale, inside.test(call)));
+                .filter(call -> (isInside(call, leased) && storesItself(body, call, stale))
+                        || passesOn(body, call, stale, isInside(call, leased)));
         Stream<Expression.Assignment> assignments = Trees.find(body.code().get(0), Expression.Assignment.class)
-                .filter(each -> inside.test(each)
+                .filter(each -> isInside(each, leased)
                         && each.target() instanceof Expression.Select field
                         && stale.taint().reaches(each.value().span())
                         && isFreshEntity(body, field.target(), stale.taint()));
@@ -166,16 +173,22 @@ public final class StaleInputCheck {
                 || call.arguments().stream().map(Expression::span).noneMatch(taint::reaches)) {
             return false;
         }
-        boolean saves = !call.name().matches("(delete|remove).*")
-                && call.arguments().stream()
-                        .map(each -> body.types().type(each).content().name())
-                        .noneMatch(type -> stale.versioned().equals(Optional.of(type)))
+        return saves(body, call, stale)
+                || (call.name().startsWith("set")
+                        && isFreshEntity(body, body.types().receiver(call), taint));
+    }
+
+    private boolean saves(MethodState body, Expression.Call call, Stale stale) {
+        if (call.name().matches("(delete|remove).*")) {
+            return false;
+        }
+        boolean checksVersion = call.arguments().stream()
+                .map(each -> body.types().type(each).content().name())
+                .anyMatch(type -> stale.versioned().equals(Optional.of(type)));
+        return !checksVersion
                 && body.uses().stream()
                         .filter(use -> use.generated().isPresent() && use.at().equals(call.span()))
                         .anyMatch(summaries.sql()::areFenced);
-        return saves
-                || (call.name().startsWith("set")
-                        && isFreshEntity(body, body.types().receiver(call), taint));
     }
 
     /** An entity that is new, or itself stale, is reported where it is saved. */
@@ -222,19 +235,23 @@ public final class StaleInputCheck {
                 .toList();
         List<Span> parameters =
                 stale.stream().map(i -> method.get().parameters().get(i).span()).toList();
-        return (call.leased()
-                        && AnnotationSql.of(module, call.callee()).stream()
-                                .anyMatch(use -> stores(use, parameters::contains)))
-                || summaries.bodies(call.callee()).stream().anyMatch(body -> {
-                    Set<String> names = stale.stream()
-                            .map(MethodSummaries.parameterNames(body)::get)
-                            .collect(Collectors.toSet());
-                    List<Span> leased =
-                            call.leased() ? List.of(body.code().get(0).span()) : leased(body);
-                    return stores(body, new Stale(taint(body, names, Set.of(), leased), call.versioned()), leased)
-                            .findAny()
-                            .isPresent();
-                });
+        // A repository's method has its statement in an annotation.
+        if (call.leased()
+                && AnnotationSql.of(module, call.callee()).stream()
+                        .anyMatch(use -> stores(use, parameters::contains))) {
+            return true;
+        }
+        for (MethodState body : summaries.bodies(call.callee())) {
+            Set<String> names = stale.stream()
+                    .map(MethodSummaries.parameterNames(body)::get)
+                    .collect(Collectors.toSet());
+            List<Span> leased = call.leased() ? List.of(body.code().get(0).span()) : leased(body);
+            Stale passed = new Stale(taint(body, names, Set.of(), leased), call.versioned());
+            if (stores(body, passed, leased).findAny().isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a parameter as a whole is part of the name in {@code @FencedJob("invoice-#{#id}")}. */
