@@ -28,6 +28,8 @@ import java.util.stream.Stream;
  */
 public final class BaselineMatcher {
 
+    private record JobAndTable(BaselineEntry.Caller job, String table) {}
+
     private static final int MAX_NAMED = 3;
 
     /** Orders entries by everything that their key leaves out. */
@@ -329,9 +331,9 @@ public final class BaselineMatcher {
 
     /** Returns the test whether converting an entry of an older release would change what it accepts. */
     private Predicate<Pair> keepsForm(Predicate<BaselineEntry> checked, boolean isPruning) {
-        Function<Occurrence, List<Object>> jobAndTable =
-                each -> List.of(each.entry().caller(), each.entry().table());
-        Set<List<Object>> withNewWrite = open.values().stream()
+        Function<Occurrence, JobAndTable> jobAndTable =
+                each -> new JobAndTable(each.entry().caller(), each.entry().table());
+        Set<JobAndTable> withNewWrite = open.values().stream()
                 .flatMap(List::stream)
                 .filter(each -> isPruning && each.entry().isOfEntity())
                 .map(jobAndTable)

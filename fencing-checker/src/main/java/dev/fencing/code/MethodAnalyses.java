@@ -9,24 +9,24 @@ import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.table.Declarations;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** The analyses of a program's methods that do not depend on its protocols, so that a second pass can reuse them. */
 record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
 
-    private record LastCheck(Map<List<Object>, MethodAnalyses> analyses) {}
+    private record Check(Protocols protocols, Declarations tables, boolean isTrial) {}
+
+    private record LastCheck(Map<Check, MethodAnalyses> analyses) {}
 
     /**
      * Returns those of the check that collects these protocols. {@code entities} declares the entities of the tables.
      */
     static MethodAnalyses of(DeclaredSql sql, Declarations tables, Declarations entities, Protocols protocols) {
-        Map<List<Object>, MethodAnalyses> last = sql.module()
+        Map<Check, MethodAnalyses> last = sql.module()
                 .shared(LastCheck.class, "", () -> new LastCheck(new HashMap<>()))
                 .analyses();
-        List<Object> check =
-                List.of(protocols, tables, Assumptions.of(sql.module()).isTrial());
+        Check check = new Check(protocols, tables, Assumptions.of(sql.module()).isTrial());
         last.keySet().retainAll(Set.of(check));
         MethodAnalyses analyses = last.computeIfAbsent(check, key -> create(sql, tables, entities));
         analyses.proofs().locks().applyTo(sql.module());

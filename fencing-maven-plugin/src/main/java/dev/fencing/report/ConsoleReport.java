@@ -14,12 +14,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats a report like compiler output: position, severity, rule, message, source line and fix. */
 public final class ConsoleReport {
+
+    private record GroupKey(String path, Optional<String> table, Rule rule, Severity severity, String kindOfFix) {}
 
     private static final int MAX_LISTED = 10;
 
@@ -122,7 +125,7 @@ public final class ConsoleReport {
         Map<Cause, List<ReportedFinding>> causes =
                 new HashMap<>(findings.stream().collect(Collectors.groupingBy(Cause::of)));
         causes.values().removeIf(group -> group.size() < CAUSE_SIZE || files(group) < GROUP_SIZE);
-        Map<List<Object>, List<ReportedFinding>> inFiles = findings.stream()
+        Map<GroupKey, List<ReportedFinding>> inFiles = findings.stream()
                 .filter(finding -> !causes.containsKey(Cause.of(finding)))
                 .collect(Collectors.groupingBy(ConsoleReport::groupKey));
         List<Message> messages = new ArrayList<>();
@@ -198,8 +201,8 @@ public final class ConsoleReport {
                 .toList();
     }
 
-    private static List<Object> groupKey(ReportedFinding reported) {
-        return List.of(
+    private static GroupKey groupKey(ReportedFinding reported) {
+        return new GroupKey(
                 reported.finding().path(),
                 reported.finding().table(),
                 reported.rule(),
@@ -259,18 +262,14 @@ public final class ConsoleReport {
                 .map(each -> each.getValue() + " " + each.getKey().label())
                 .collect(Collectors.joining(", ", " (", ")"));
         int unread = coverage.opaque().size() + coverage.unreadable();
-        return "Scanned " + coverage.scanned() + ": "
-                + Counted.of(writes.values().stream().mapToLong(Long::longValue).sum(), "write")
-                + " to " + Counted.of(coverage.tables().size(), "declared table") + (writes.isEmpty() ? "" : statuses)
-                + "; "
-                + Counted.findings(
-                        report.errors(), report.warnings(), report.baselined().size()) + "."
-                + (unread == 0
-                        ? ""
-                        : " Could not fully read "
-                                + Counted.of(
-                                        unread, coverage.count(Coverage.Kind.DEFINITION) > 0 ? "definition" : "file")
-                                + ".")
+        String unit = coverage.count(Coverage.Kind.DEFINITION) > 0 ? "definition" : "file";
+        long total = writes.values().stream().mapToLong(Long::longValue).sum();
+        String findings = Counted.findings(
+                report.errors(), report.warnings(), report.baselined().size());
+        return "Scanned " + coverage.scanned() + ": " + Counted.of(total, "write")
+                + " to " + Counted.of(coverage.tables().size(), "declared table")
+                + (writes.isEmpty() ? "" : statuses) + "; " + findings + "."
+                + (unread == 0 ? "" : " Could not fully read " + Counted.of(unread, unit) + ".")
                 + (coverage.lacksClassPath()
                         ? " Without a class path, calls into unknown libraries were not checked."
                         : "")

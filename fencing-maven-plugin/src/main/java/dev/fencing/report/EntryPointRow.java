@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /** A method from which a table is written, as a row of the report. */
 public record EntryPointRow(String table, String name, String kind, EntryPoint.Status status, String path, int line) {
 
+    private record Key(String table, String path, int line, String kind) {}
+
     static EntryPointRow of(EntryPoint entry, Lines lines) {
         return new EntryPointRow(
                 entry.table(),
@@ -23,12 +25,12 @@ public record EntryPointRow(String table, String name, String kind, EntryPoint.S
 
     /** Sorts rows with the worst first. A method whose paths have several results is listed with its worst. */
     static List<EntryPointRow> worstFirst(Stream<EntryPointRow> rows) {
-        Set<List<Object>> listed = new HashSet<>();
+        Set<Key> listed = new HashSet<>();
         return rows.sorted(Comparator.comparing(EntryPointRow::status)
                         .thenComparing(EntryPointRow::name)
                         .thenComparing(EntryPointRow::path)
                         .thenComparingInt(EntryPointRow::line))
-                .filter(row -> listed.add(List.of(row.table(), row.path(), row.line(), row.kind())))
+                .filter(row -> listed.add(new Key(row.table(), row.path(), row.line(), row.kind())))
                 .toList();
     }
 

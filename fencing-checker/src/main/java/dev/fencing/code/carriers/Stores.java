@@ -21,8 +21,10 @@ import java.util.stream.Stream;
  */
 final class Stores {
 
+    private record Visit(Optional<SearchPlace> object, Optional<String> field) {}
+
     private final ForeignFlow flow;
-    private final Set<List<?>> seen = new HashSet<>();
+    private final Set<Visit> seen = new HashSet<>();
 
     Stores(ForeignFlow flow) {
         this.flow = flow;
@@ -47,7 +49,7 @@ final class Stores {
     }
 
     void everywhere(KnownField field) {
-        if (seen.add(List.of(field.qualifiedName()))) {
+        if (seen.add(new Visit(Optional.empty(), Optional.of(field.qualifiedName())))) {
             new Definitions(flow).reads(field).forEach(flow::reach);
         }
     }
@@ -72,7 +74,7 @@ final class Stores {
 
     /** {@code inner} is the field of the changed object that leads on, unless that object is a library's. */
     private void change(SearchPlace object, Optional<KnownField> inner) {
-        if (seen.add(List.of(object, inner.map(KnownField::qualifiedName)))) {
+        if (seen.add(new Visit(Optional.of(object), inner.map(KnownField::qualifiedName)))) {
             flow.later(() -> apply(object, inner));
         }
     }

@@ -6,7 +6,6 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,8 +16,10 @@ import java.util.stream.Stream;
  */
 public final class Taint implements Analysis<Set<String>> {
 
+    private record LambdaEntry(Span lambda, Set<String> tainted) {}
+
     private final Set<Span> tainted;
-    private final Set<List<?>> solved = new HashSet<>();
+    private final Set<LambdaEntry> solved = new HashSet<>();
 
     private final Set<Span> clean;
 
@@ -90,7 +91,7 @@ public final class Taint implements Analysis<Set<String>> {
             if (callbacks.contains(lambda.span())) {
                 lambda.parameters().forEach(parameter -> entry.add(parameter.name()));
             }
-            if (solved.add(List.of(lambda.span(), entry))) {
+            if (solved.add(new LambdaEntry(lambda.span(), entry))) {
                 Solver.solve(ControlFlowGraph.of(lambda.body()), entry, this);
             }
         });

@@ -25,10 +25,13 @@ import java.util.stream.IntStream;
  * append has very many values and none of them is SQL, so a call is replaced by one hole instead of being evaluated.
  */
 final class DataAppenders {
+
+    private record Key(Member method, int builder) {}
+
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}");
 
     private final ProgramIndex module;
-    private final Map<List<?>, Boolean> known = new HashMap<>();
+    private final Map<Key, Boolean> known = new HashMap<>();
 
     private DataAppenders(ProgramIndex module) {
         this.module = module;
@@ -55,7 +58,7 @@ final class DataAppenders {
     }
 
     private boolean appendsData(Member method, int builder) {
-        List<?> key = List.of(method, builder);
+        Key key = new Key(method, builder);
         // A recursive call finds the preliminary answer, and is evaluated.
         if (known.putIfAbsent(key, false) == null) {
             known.put(key, Budget.separately(() -> summarize(method, builder)).orElse(false));

@@ -7,6 +7,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.Evaluation;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.state.Receiver;
@@ -63,13 +64,15 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
         }
         boolean scalar =
                 arguments.stream().allMatch(Value.Plain.class::isInstance) && !Names.isTextType(method.result());
-        List<?> context = List.of(
+        Evaluation.Call context = new Evaluation.Call(
                 in.type().qualifiedName(),
                 method.span(),
-                arguments.stream().map(each -> each.origin("").getClass()).toList(),
+                arguments.stream()
+                        .<Class<?>>map(each -> each.origin("").getClass())
+                        .toList(),
                 // A literal flag selects the branches that are evaluated.
                 arguments.stream().map(Value::truth).toList());
-        Map<List<?>, Optional<Value>> active = caller.evaluation().activeCalls();
+        Map<Evaluation.Call, Optional<Value>> active = caller.evaluation().activeCalls();
         if (scalar && active.containsKey(context)) {
             Value assumed = active.get(context).orElse(Value.nothing());
             active.put(context, Optional.of(assumed));

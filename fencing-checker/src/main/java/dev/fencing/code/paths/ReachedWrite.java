@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReachedWrite(PathStep step, List<PathStep> path, List<PathStep> others) {
 
+    private record Visit(PathStep.Call call, Optional<PathStep.Key> telling) {}
+
     /** A step, the one that calls its member, and the call above it that told the entity of generic code. */
     private record Trail(PathStep step, @Nullable Trail caller, Optional<PathStep> telling) {
         /** A statement with a text of its own, such as the query of a base repository, is known by that text. */
@@ -39,7 +41,7 @@ public record ReachedWrite(PathStep step, List<PathStep> path, List<PathStep> ot
     /** Returns the writes below a step, nearest first. */
     static List<ReachedWrite> below(PathStep first, Paths paths) {
         Map<PathStep.Key, List<Trail>> found = new LinkedHashMap<>();
-        Set<List<Object>> seen = new HashSet<>();
+        Set<Visit> seen = new HashSet<>();
         for (Deque<Trail> pending = new ArrayDeque<>(List.of(new Trail(first, null, Optional.empty())));
                 !pending.isEmpty(); ) {
             Trail trail = pending.pop();
@@ -53,7 +55,7 @@ public record ReachedWrite(PathStep step, List<PathStep> path, List<PathStep> ot
             Optional<PathStep> telling = call.reach().open().isEmpty()
                     ? Optional.empty()
                     : step.reach().open().isEmpty() ? Optional.of(step) : trail.telling();
-            if (seen.add(List.of(call, telling.map(PathStep::key)))) {
+            if (seen.add(new Visit(call, telling.map(PathStep::key)))) {
                 paths.continuing(call).forEach(next -> pending.add(new Trail(next, trail, telling)));
             }
         }

@@ -17,6 +17,7 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
@@ -36,6 +37,16 @@ import org.jspecify.annotations.Nullable;
  * site.
  */
 final class Runners {
+
+    private record Key(String className, Span at, Class<?> kind) {}
+
+    private sealed interface Visit {}
+
+    private record ValueVisit(Key at, boolean stored, List<Key> frame) implements Visit {}
+
+    private record CallVisit(Key call, Key outermost) implements Visit {}
+
+    private record ClassVisit(String className) implements Visit {}
 
     /** The call of a helper that the search has entered, and the one that led there. */
     private record Frame(Mention call, @Nullable Frame caller) {
@@ -71,7 +82,7 @@ final class Runners {
     private final Holders holders;
     private final StatementCalls effects;
     private final Deque<Value> pending = new ArrayDeque<>();
-    private final Set<List<Object>> seen = new HashSet<>();
+    private final Set<Visit> seen = new HashSet<>();
     private final List<Mention> calls = new ArrayList<>();
 
     private final List<Mention> settings = new ArrayList<>();
@@ -103,10 +114,10 @@ final class Runners {
             }
             Value next = pending.pop();
             Frame frame = next.frame();
-            if (seen.add(List.of(
+            if (seen.add(new ValueVisit(
                     key(next.at()),
                     next.stored(),
-                    frame == null ? "" : List.of(key(frame.call()), key(frame.outermost()))))) {
+                    frame == null ? List.of() : List.of(key(frame.call()), key(frame.outermost()))))) {
                 follow(next);
             }
         }
@@ -151,8 +162,8 @@ final class Runners {
         return settings.stream().noneMatch(PoolTracer.of(graph)::passesOtherPool);
     }
 
-    private static List<Object> key(Mention at) {
-        return List.of(at.member().className(), at.at().span(), at.at().getClass());
+    private static Key key(Mention at) {
+        return new Key(at.member().className(), at.at().span(), at.at().getClass());
     }
 
     private void follow(Value value) {
@@ -287,8 +298,8 @@ final class Runners {
             } else if (each instanceof Expression.Call own
                     && own.receiver().isEmpty()
                     && value.frame() != null
-                    && seen.add(
-                            List.of(key(value.to(own).at()), key(value.frame().outermost())))) {
+                    && seen.add(new CallVisit(
+                            key(value.to(own).at()), key(value.frame().outermost())))) {
                 inCall(value, own, -1);
             } else if (value.part().isEmpty()
                     && body.types()
@@ -357,7 +368,8 @@ final class Runners {
                 && body.syntax().enclosingClosure(value.at().at()).isEmpty()) {
             // The class extends a library's statement.
             store(value, holders.ofClass(member.className()));
-            for (Member own : seen.add(List.of(member.className())) ? Member.of(member.in()) : List.<Member>of()) {
+            for (Member own :
+                    seen.add(new ClassVisit(member.className())) ? Member.of(member.in()) : List.<Member>of()) {
                 TypedBody code = graph.body(own);
                 code.syntax().calls().stream()
                         .filter(call -> Trees.isItself(code.receiver(call))

@@ -32,11 +32,14 @@ import java.util.stream.Stream;
  * write then disappears, becomes that of a known entity, or depends on the next caller.
  */
 final class TypeArguments {
+
+    private record ClassVariable(StaticType receiver, String name) {}
+
     /** This only decides where a write is reported, never whether it is. */
     private static final int MANY_IMPLEMENTATIONS = 10;
 
     private final Map<Member, Boolean> plugIns = new HashMap<>();
-    private final Map<List<Object>, List<StaticType>> ofClasses = new HashMap<>();
+    private final Map<ClassVariable, List<StaticType>> ofClasses = new HashMap<>();
     private final Map<String, List<StaticType>> ofHeirs = new HashMap<>();
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -212,7 +215,7 @@ final class TypeArguments {
 
     /** Returns what the variable of a class may stand for in an object of some type; nothing if that is not known. */
     private List<StaticType> ofClass(StaticType receiver, String variable) {
-        return ofClasses.computeIfAbsent(List.of(receiver, variable), key -> findOfClass(receiver, variable));
+        return ofClasses.computeIfAbsent(new ClassVariable(receiver, variable), key -> findOfClass(receiver, variable));
     }
 
     private List<StaticType> findOfClass(StaticType receiver, String variable) {

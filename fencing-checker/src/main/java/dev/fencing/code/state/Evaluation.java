@@ -1,6 +1,7 @@
 package dev.fencing.code.state;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Memory;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.JavaPlace.Permission;
@@ -15,6 +16,10 @@ import java.util.function.Supplier;
  * large call graph leaves some values unknown instead of stopping the check of the member.
  */
 public final class Evaluation {
+
+    /** A call of a method, with the kinds of its arguments' origins and their literal flags. */
+    public record Call(String type, Span method, List<Class<?>> origins, List<Optional<Boolean>> flags) {}
+
     private static final long CALLEE_STEPS_FOR_PROOFS = Budget.MAX_STEPS / 10;
 
     /** Where no write is permitted, callees only have to show which table is written. */
@@ -24,7 +29,7 @@ public final class Evaluation {
     private static final long STEPS_PER_CALL = 5_000;
 
     private final Memory memory = new Memory();
-    private final Map<List<?>, Optional<Value>> activeCalls = new HashMap<>();
+    private final Map<Call, Optional<Value>> activeCalls = new HashMap<>();
     private final boolean proves;
     private final boolean seeksNames;
     private boolean followsWrappers = true;
@@ -64,7 +69,7 @@ public final class Evaluation {
     }
 
     /** Returns the calls being evaluated, each with the result that recursive calls have assumed for it. */
-    public Map<List<?>, Optional<Value>> activeCalls() {
+    public Map<Call, Optional<Value>> activeCalls() {
         return activeCalls;
     }
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,7 +19,7 @@ import java.util.Set;
 final class LoopHeap {
     private final Memory memory;
     private final int lastBeforeLoop;
-    private final Map<List<?>, Variable> bySite = new HashMap<>();
+    private final Map<Optional<Variable.Origin>, Variable> bySite = new HashMap<>();
     private final Set<Variable> kept = new LinkedHashSet<>();
     private int sharedBefore;
     private boolean weakened;

@@ -17,7 +17,7 @@ public final class Variable implements Mutable {
     private final String type;
     private final Span declared;
     /** What distinguishes the objects of one allocation site from all others; empty for a local variable. */
-    private final List<?> origin;
+    private final Optional<Origin> origin;
 
     private final Set<Variable> referrers = new LinkedHashSet<>();
     private Value lastAssigned = Value.nothing();
@@ -29,7 +29,10 @@ public final class Variable implements Mutable {
 
     private final Set<SqlUse> readers = new LinkedHashSet<>();
 
-    private Variable(Memory memory, String name, String type, Span declared, Optional<Value> initial, List<?> origin) {
+    record Origin(AllocationSite site, Class<?> kind, String name, String type) {}
+
+    private Variable(
+            Memory memory, String name, String type, Span declared, Optional<Value> initial, Optional<Origin> origin) {
         this.memory = memory;
         this.id = memory.nextId();
         this.name = name;
@@ -40,17 +43,18 @@ public final class Variable implements Mutable {
     }
 
     static Variable local(Memory memory, String name, String type, Span at) {
-        return new Variable(memory, name, type, at, Optional.empty(), List.of());
+        return new Variable(memory, name, type, at, Optional.empty(), Optional.empty());
     }
 
     /** {@code preexisting} is whether the cell also has its contents on the paths that do not assign it. */
     static Variable cell(Memory memory, String name, String type, Span at, Value contents, boolean preexisting) {
         Class<?> kind = Sequences.isList(contents) ? Value.Row.class : contents.getClass();
         Optional<Value> initial = preexisting ? Optional.of(contents) : Optional.empty();
-        return new Variable(memory, name, type, at, initial, List.of(memory.site(at), kind, name, type));
+        return new Variable(
+                memory, name, type, at, initial, Optional.of(new Origin(memory.site(at), kind, name, type)));
     }
 
-    List<?> origin() {
+    Optional<Origin> origin() {
         return origin;
     }
 

@@ -29,6 +29,7 @@ import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
@@ -48,6 +49,8 @@ import java.util.Set;
 /** Checks writes to claim tables, using the statement and what is known about the Java code or routine around it. */
 final class ClaimRules {
 
+    private record RoutineKey(ParsedScript.Step step, SqlText body) {}
+
     /**
      * The dialects in which every expression in a SET list sees the old row. In MySQL, {@code SET a = 1, b = a} sees
      * the new value of {@code a}.
@@ -65,7 +68,7 @@ final class ClaimRules {
      * The row locks of the stored routine that was checked last, so that its body is searched once for all of its
      * writes. The map has at most one entry. Its key is the defining statement and the text of the body.
      */
-    private final Map<List<Object>, RoutineLocks> lastRoutine = new HashMap<>();
+    private final Map<RoutineKey, RoutineLocks> lastRoutine = new HashMap<>();
 
     ClaimRules(
             SqlOrigin origin,
@@ -271,7 +274,7 @@ final class ClaimRules {
         if (write.writeScope().boundElsewhere() || (!quoted && write.at().start() == statement.start())) {
             return List.of();
         }
-        List<Object> key = List.of(step, write.at().text());
+        RoutineKey key = new RoutineKey(step, write.at().text());
         lastRoutine.keySet().retainAll(Set.of(key));
         // PostgreSQL and Oracle run a routine in one transaction. A quoted body ($$ … $$) indicates PostgreSQL.
         return lastRoutine

@@ -8,6 +8,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.StatementDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +26,10 @@ import java.util.stream.Stream;
 /** Applies what only the text of a Kotlin file says: {@code @Suppress}, and the allowances in its comments. */
 final class KotlinComments {
 
+    private record Sql(Optional<String> table, Optional<StatementDigest> statement) {}
+
+    private record Use(String path, int start) {}
+
     private static final Pattern SUPPRESS = Pattern.compile(
             "(?m)^([ \\t]*+)(?:@[\\w.]++(?:\\([^()\\n]*+\\))?[ \\t]++)*?@(file:)?Suppress(?:Warnings)?\\(([^()]*+)\\)");
     private static final Pattern ALLOW = Pattern.compile("fencing:allow");
@@ -39,7 +44,7 @@ final class KotlinComments {
     private final List<SqlSource> strings;
 
     /** The SQL that has an allowance wherever the module has it. A constant's finding is shown where it is used. */
-    private final Set<List<Object>> allowedSql;
+    private final Set<Sql> allowedSql;
 
     /** @param check checks Kotlin strings on their own, as if they had no classes */
     KotlinComments(LoadedModule module, Function<List<SqlSource>, CheckResult> check) {
@@ -88,9 +93,9 @@ final class KotlinComments {
     }
 
     CheckResult apply(CheckResult result) {
-        Set<List<Object>> uses = result.findings().stream()
+        Set<Use> uses = result.findings().stream()
                 .filter(this::hasAllowedSql)
-                .map(each -> List.<Object>of(each.path(), each.start()))
+                .map(each -> new Use(each.path(), each.start()))
                 .collect(Collectors.toSet());
         return new CheckResult(
                 Stream.concat(
@@ -103,7 +108,7 @@ final class KotlinComments {
                         .map(site -> region(site.path(), site.start(), site.note(), site.table())
                                 .map(Region::reason)
                                 .or(() -> Optional.of("fencing:allow at its SQL")
-                                        .filter(any -> uses.contains(List.<Object>of(site.path(), site.start()))))
+                                        .filter(any -> uses.contains(new Use(site.path(), site.start()))))
                                 .filter(any -> site.status() == WriteSite.Status.VIOLATING)
                                 .map(site::allowed)
                                 .orElse(site))
@@ -139,14 +144,14 @@ final class KotlinComments {
                         .filter(writes -> !writes.isEmpty())
                         .map(writes -> writes.stream()
                                 .allMatch(
-                                        write -> allowedSql.contains(List.of(Optional.of(write.table()), write.sql()))))
-                        .orElseGet(() -> allowedSql.contains(List.of(finding.table(), finding.statement())));
+                                        write -> allowedSql.contains(new Sql(Optional.of(write.table()), write.sql()))))
+                        .orElseGet(() -> allowedSql.contains(new Sql(finding.table(), finding.statement())));
     }
 
-    private static Set<List<Object>> sqlOf(CheckResult result) {
+    private static Set<Sql> sqlOf(CheckResult result) {
         return result.findings().stream()
                 .filter(each -> each.statement().isPresent())
-                .map(each -> List.<Object>of(each.table(), each.statement()))
+                .map(each -> new Sql(each.table(), each.statement()))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  */
 public final class ConfigSources {
 
+    private record Visit(Path path, String profile) {}
+
     private static final Pattern NAME =
             Pattern.compile("(?:application|microprofile-config)(?:-(.+))?\\.(?:properties|ya?ml|toml)"
                     + "|flyway.*\\.(?:conf|toml|properties)|liquibase.*\\.properties");
@@ -51,7 +53,7 @@ public final class ConfigSources {
 
     private final InputLedger ledger;
     private final Map<Path, List<Map<String, Setting>>> parsed = new HashMap<>();
-    private final Set<List<Object>> seen = new HashSet<>();
+    private final Set<Visit> seen = new HashSet<>();
     private final List<Profiles.Document> ofProfiles = new ArrayList<>();
     private final List<Map<String, Setting>> documents = new ArrayList<>();
 
@@ -132,7 +134,7 @@ public final class ConfigSources {
      * @param isLiquibaseFile whether it is Liquibase's own file, whose keys may omit the prefix {@code liquibase.}
      */
     private void add(Path path, boolean isLiquibaseFile, String profile, Optional<Profiles.Document> importer) {
-        if (!seen.add(List.of(path, profile))) {
+        if (!seen.add(new Visit(path, profile))) {
             return;
         }
         for (Map<String, Setting> document : parsed.computeIfAbsent(path, any -> parse(path, isLiquibaseFile))) {

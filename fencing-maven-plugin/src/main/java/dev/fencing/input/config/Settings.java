@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 /** One configuration of Flyway or Liquibase, taken from a profile, a Maven plugin execution or a configuration file. */
 public final class Settings {
 
+    private record Key(String dataSource, Map<String, String> options, Map<String, String> placeholders) {}
+
     /** The names under which the frameworks keep Flyway's placeholders and Liquibase's parameters. */
     private static final String PLACEHOLDERS =
             "(?:placeholders|(?i:change-?log-?)?[pP]arameters?|expressionVar(?:iable)?s)\\.";
@@ -48,7 +50,7 @@ public final class Settings {
         List<Pattern> patterns = PREFIXES.stream()
                 .map(prefix -> Pattern.compile(prefix.formatted(tool) + "(.+)"))
                 .toList();
-        Map<List<Object>, Settings> all = new LinkedHashMap<>();
+        Map<Key, Settings> all = new LinkedHashMap<>();
         for (Map<String, Setting> configuration : configurations) {
             Map<String, Settings> bySource = new TreeMap<>();
             configuration.forEach((key, value) -> patterns.stream()
@@ -96,8 +98,8 @@ public final class Settings {
         }
     }
 
-    private List<Object> key() {
-        return List.of(dataSource, values(options), values(placeholders));
+    private Key key() {
+        return new Key(dataSource, values(options), values(placeholders));
     }
 
     private static Map<String, String> values(Map<String, Setting> settings) {

@@ -1,6 +1,7 @@
 package dev.fencing.input.file;
 
 import dev.fencing.rule.Migration;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,10 @@ public record Step(
         Optional<String> databases,
         boolean transactional,
         Optional<Overtaking> overtaking) {
+
+    private record Key(String name, Migration.Timing timing, List<Script> scripts) {}
+
+    private record Script(String path, Chars text) {}
 
     /**
      * Why an existing database can run a migration before some that stand before it, which were added later.
@@ -83,18 +88,16 @@ public record Step(
      * SQL, which needs to be checked only once.
      */
     public static List<List<Step>> distinct(List<List<Step>> histories) {
-        Set<List<List<Object>>> seen = new HashSet<>();
+        Set<List<Key>> seen = new HashSet<>();
         return histories.stream()
                 .filter(history -> seen.add(history.stream().map(Step::key).toList()))
                 .toList();
     }
 
-    private List<Object> key() {
-        return Stream.<Object>concat(
-                        Stream.of(name, timing.name()),
-                        Stream.concat(texts.stream(), undoing.stream())
-                                .flatMap(source ->
-                                        Stream.of(source.path(), source.text().chars())))
+    private Key key() {
+        List<Script> scripts = Stream.concat(texts.stream(), undoing.stream())
+                .map(source -> new Script(source.path(), source.text().chars()))
                 .toList();
+        return new Key(name, timing, scripts);
     }
 }

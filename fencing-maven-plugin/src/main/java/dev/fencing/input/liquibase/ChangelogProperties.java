@@ -4,7 +4,6 @@ import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
 import dev.fencing.sql.SqlText;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,8 @@ import java.util.stream.Stream;
  * @see <a href="https://docs.liquibase.com/concepts/changelogs/property-substitution.html">Liquibase: properties</a>
  */
 final class ChangelogProperties {
+
+    record State(int globals, int fallbacks, Map<String, String> local) {}
 
     private static final Pattern USE = Pattern.compile("\\$\\{\\s?([\\w.-]{1,200}+)\\s?}");
 
@@ -75,9 +76,9 @@ final class ChangelogProperties {
     }
 
     /** Returns a value that is equal for two states of one walk if they expand every text alike. */
-    List<Object> state() {
+    State state() {
         // Global properties are only ever added, and the local ones of an instance never change.
-        return List.of(global.size(), fallback.size(), local);
+        return new State(global.size(), fallback.size(), local);
     }
 
     SqlText expand(SqlText text) {

@@ -35,6 +35,11 @@ import java.util.stream.Stream;
  */
 final class ChangelogWalk {
 
+    private record Visit(String path, ChangelogProperties.State state, boolean ignored, Optional<String> logicalPath) {}
+
+    private record Content(
+            String name, int start, Optional<String> logicalPath, boolean ignored, List<String> values) {}
+
     private static final int MAX_DEPTH = 200;
 
     /** Templates that include each other twice would otherwise be read an exponential number of times. */
@@ -50,12 +55,12 @@ final class ChangelogWalk {
     private final Map<String, Boolean> visited = new HashMap<>();
 
     /** Each changelog with everything that its changeSets can depend on. Reading it so again would add nothing. */
-    private final Set<List<Object>> visits = new HashSet<>();
+    private final Set<Visit> visits = new HashSet<>();
 
     /** The changelogs that are being read. An include of one of them is a cycle. */
     private final Set<String> open = new HashSet<>();
 
-    private final Set<List<Object>> distinctChangeSets = new HashSet<>();
+    private final Set<Content> distinctChangeSets = new HashSet<>();
 
     /**
      * The parts of the changelogs that could not be analysed. They are not reported yet: another changelog may turn out
@@ -127,25 +132,18 @@ final class ChangelogWalk {
             boolean ordered,
             int depth,
             Optional<String> logicalPath) {
-        if (open.contains(file.path()) || !visits.add(List.of(file.path(), properties.state(), ignored, logicalPath))) {
+        if (open.contains(file.path())
+                || !visits.add(new Visit(file.path(), properties.state(), ignored, logicalPath))) {
             return;
         }
         boolean first = visited.getOrDefault(file.path(), true);
         visited.merge(file.path(), ignored, Boolean::logicalAnd);
         open.add(file.path());
-        parser.parse(file)
-                .ifPresent(root -> entries(
-                        root,
-                        new Scope(
-                                file,
-                                root.comments(),
-                                ignored,
-                                ordered,
-                                depth,
-                                ObjectQuoting.of(root, ObjectQuoting.LEGACY),
-                                logicalPath(root, properties).or(() -> logicalPath),
-                                first),
-                        properties));
+        parser.parse(file).ifPresent(root -> {
+            ObjectQuoting quoting = ObjectQuoting.of(root, ObjectQuoting.LEGACY);
+            Optional<String> path = logicalPath(root, properties).or(() -> logicalPath);
+            entries(root, new Scope(file, root.comments(), ignored, ordered, depth, quoting, path, first), properties);
+        });
         open.remove(file.path());
     }
 
@@ -224,7 +222,7 @@ final class ChangelogWalk {
                 .flatMap(each -> Stream.concat(each.attributes().values().stream(), Stream.of(each.text())))
                 .map(SqlText::text)
                 .toList();
-        if (distinctChangeSets.add(List.of(set.name(), node.start(), set.logicalPath(), set.ignored(), values))) {
+        if (distinctChangeSets.add(new Content(set.name(), node.start(), set.logicalPath(), set.ignored(), values))) {
             changeSets.add(set);
         }
     }

@@ -12,6 +12,7 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.FencedTable;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
 /** Collects the writes of a file that are judged by the paths that lead to them. */
 public final class FileWrites {
 
+    private record Added(Key key, Optional<StatementDigest> sql) {}
+
     private record Key(Span at, FencedTable table, String subject) {}
 
     private final OrmAnalysis orm;
@@ -37,7 +40,7 @@ public final class FileWrites {
     private final Set<Member> indexed = new HashSet<>();
     private final Map<Span, Expression> expressions = new HashMap<>();
     private final Map<Member, Map<Key, PathWrite>> writes = new HashMap<>();
-    private final Set<List<Object>> added = new HashSet<>();
+    private final Set<Added> added = new HashSet<>();
 
     public FileWrites(OrmAnalysis orm, SourceFile file) {
         this.orm = orm;
@@ -76,7 +79,7 @@ public final class FileWrites {
     /** Adds a write. All values of one string are one write. */
     public void add(Member member, PathWrite write) {
         Key key = new Key(write.at().span(), write.reach().table(), write.subject());
-        if (added.add(List.of(key, write.sql()))) {
+        if (added.add(new Added(key, write.sql()))) {
             writes.computeIfAbsent(member, any -> new LinkedHashMap<>()).merge(key, write, PathWrite::or);
         } else if (write.sql().isEmpty()) {
             // One call can change several attributes of an entity.

@@ -57,6 +57,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PathCheck {
 
+    private record Group(Verdict verdict, Object cause, String allowedTable) {}
+
     /** The remedies that the paths to one place may need, in the order in which a finding names them. */
     private enum Need {
         OWN,
@@ -190,12 +192,12 @@ public final class PathCheck {
                 .anyMatch(each -> each.covers(route.step().reach().table().name()));
         boolean hasError =
                 routes.stream().anyMatch(isAllowed.negate().and(route -> route.verdict() == Verdict.REJECTED));
-        Map<List<Object>, List<ReportedPath>> groups = routes.stream()
+        Map<Group, List<ReportedPath>> groups = routes.stream()
                 // One annotation settles an unknown entry point, however many of its calls write.
                 .filter(route ->
                         route.verdict() == Verdict.REJECTED || route.isMoved() || !hasError || isAllowed.test(route))
                 .collect(Collectors.groupingBy(
-                        route -> List.of(
+                        route -> new Group(
                                 route.verdict(),
                                 route.verdict() == Verdict.REJECTED ? cause(route) : "",
                                 isAllowed.test(route) ? table(route) : ""),

@@ -23,6 +23,8 @@ import java.util.Set;
  */
 final class SavedObjects {
 
+    private record Visit(Member member, int parameter) {}
+
     private record Operand(PathStep call, int position) {}
 
     private final CallGraph graph;
@@ -41,7 +43,7 @@ final class SavedObjects {
     }
 
     boolean includeNew(PathStep save) {
-        Set<List<Object>> seen = new HashSet<>();
+        Set<Visit> seen = new HashSet<>();
         for (Deque<Operand> pending = new ArrayDeque<>(List.of(new Operand(save, 0))); !pending.isEmpty(); ) {
             Operand next = pending.pop();
             Member member = next.call().member();
@@ -54,7 +56,7 @@ final class SavedObjects {
                 return true;
             }
             for (Change.Origin origin : origins) {
-                if (origin.source() == Change.Source.PARAMETER && seen.add(List.of(member, origin.parameter()))) {
+                if (origin.source() == Change.Source.PARAMETER && seen.add(new Visit(member, origin.parameter()))) {
                     callers(member).forEach(caller -> pending.add(new Operand(caller, origin.parameter())));
                 }
             }
