@@ -39,8 +39,10 @@ final class EntityEntries {
 
     /** Returns the occurrence of release 0.8.0, which had one for all changes and saves, and one for all deletes. */
     static Optional<Occurrence> coarse(Occurrence write) {
+        if (!write.entry().owner().isJob()) {
+            return Optional.empty();
+        }
         return coarseOperation(write)
-                .filter(any -> write.entry().owner().isJob())
                 .map(operation -> ofJob(
                         write,
                         Occurrences.hash(write.entry().table(), operation),

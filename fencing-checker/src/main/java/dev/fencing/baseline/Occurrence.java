@@ -48,7 +48,7 @@ record Occurrence(
                 entry.identity(),
                 entry.owner().writer(),
                 position,
-                Optional.of(finding.finding()).filter(any -> entry.owner().isOfFinding()));
+                entry.owner().isOfFinding() ? Optional.of(finding.finding()) : Optional.empty());
     }
 
     /** Keeps one of the occurrences with the same id, and prefers that of an error. */

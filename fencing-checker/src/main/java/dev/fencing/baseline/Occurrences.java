@@ -127,20 +127,12 @@ final class Occurrences {
             return Stream.of(forAnyCaller);
         }
         Stream<Occurrence> ofJobs = starts.get().stream()
-                .flatMap(start -> start.jobs().stream()
-                        .map(job -> new Occurrence(
-                                entry(
-                                        start.first().at().path(),
-                                        finding,
-                                        table,
-                                        statement,
-                                        owner(job, member, statement)),
-                                position,
-                                job,
-                                fingerprint,
-                                Optional.of(start),
-                                Optional.empty(),
-                                Optional.empty())));
+                .flatMap(start -> start.jobs().stream().map(job -> {
+                    String path = start.first().at().path();
+                    BaselineEntry entry = entry(path, finding, table, statement, owner(job, member, statement));
+                    return new Occurrence(
+                            entry, position, job, fingerprint, Optional.of(start), Optional.empty(), Optional.empty());
+                }));
         return Stream.concat(Stream.of(own.apply(Owner.LISTED_JOBS, member)), ofJobs)
                 .map(each -> each.replacing(forAnyCaller));
     }

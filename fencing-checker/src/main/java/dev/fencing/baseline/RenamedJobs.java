@@ -31,18 +31,12 @@ final class RenamedJobs {
             Stream<Occurrence> former = all.stream()
                     .map(each -> each.former().orElse(each))
                     .filter(each -> each.entry().owner().isJob());
-            return new Job(
-                    all.get(0).entry().caller(),
-                    all.get(0).entry(),
-                    Stream.of(
-                                    all.stream(),
-                                    former,
-                                    all.stream()
-                                            .map(each ->
-                                                    EntityEntries.coarse(each).orElse(each)))
-                            .map(form ->
-                                    count(Occurrence.distinct(form).stream().map(Occurrence::entry)))
-                            .toList());
+            Stream<Occurrence> coarse =
+                    all.stream().map(each -> EntityEntries.coarse(each).orElse(each));
+            List<Map<String, Long>> writes = Stream.of(all.stream(), former, coarse)
+                    .map(form -> count(Occurrence.distinct(form).stream().map(Occurrence::entry)))
+                    .toList();
+            return new Job(all.get(0).entry().caller(), all.get(0).entry(), writes);
         }
 
         private static Map<String, Long> count(Stream<BaselineEntry> entries) {

@@ -32,7 +32,8 @@ public final class Budget {
         Budget outer = CURRENT.get();
         CURRENT.set(this);
         try {
-            return Optional.of(work.get()).filter(any -> !isExhausted());
+            T result = work.get();
+            return isExhausted() ? Optional.empty() : Optional.of(result);
         } catch (Exhausted abandoned) {
             return Optional.empty();
         } finally {

@@ -233,8 +233,7 @@ final class Compilation {
                                     null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
         }
         JavaChecker made = new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
-        trial = Optional.of(new CompilerTrial(made, modules, all))
-                .filter(any -> !all.claims().isEmpty());
+        trial = all.claims().isEmpty() ? Optional.empty() : Optional.of(new CompilerTrial(made, modules, all));
         if (baseline.isOfLargerBuild()
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
             others = Optional.of(ConfiguredModule.otherModules(made));

@@ -96,19 +96,13 @@ public final class TableIndex {
                     spelling.sequenceColumn().orElse(""));
         }
         for (TableName name : declarations.names()) {
-            declarations
-                    .entity(name)
-                    .filter(entity -> !entity.isOnly(name))
-                    .ifPresent(entity -> line(
-                            text,
-                            ENTITY,
-                            name,
-                            entity.schema().map(Identifier::toString).orElse(""),
-                            entity.table().toString(),
-                            entity.declared() ? "declared" : "",
-                            entity.kind() == EntityName.Kind.JPA
-                                    ? ""
-                                    : entity.kind().name()));
+            declarations.entity(name).filter(entity -> !entity.isOnly(name)).ifPresent(entity -> {
+                String schema = entity.schema().map(Identifier::toString).orElse("");
+                String kind = entity.kind() == EntityName.Kind.JPA
+                        ? ""
+                        : entity.kind().name();
+                line(text, ENTITY, name, schema, entity.table().toString(), entity.declared() ? "declared" : "", kind);
+            });
         }
         return text.toString();
     }

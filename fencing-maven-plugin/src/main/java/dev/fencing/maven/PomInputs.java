@@ -66,22 +66,21 @@ public final class PomInputs {
         Stream.of(pom.getProperties(), commandLine)
                 .forEach(each ->
                         each.stringPropertyNames().forEach(name -> properties.put(name, each.getProperty(name))));
+        Stream<Path> sources = Stream.concat(
+                        Stream.of(pom.getBuild().getSourceDirectory()), SourceElements.code(pom.getBuild()).stream())
+                .map(folder(pom)::resolve)
+                .distinct();
+        List<Path> otherResources = others.stream()
+                .flatMap(other -> resources(other).stream())
+                .map(ResourceDirectory::path)
+                .sorted()
+                .toList();
         return new Project(
                 folder(pom),
                 resources(pom),
-                Stream.concat(
-                                Stream.concat(
-                                                Stream.of(pom.getBuild().getSourceDirectory()),
-                                                SourceElements.code(pom.getBuild()).stream())
-                                        .map(folder(pom)::resolve)
-                                        .distinct(),
-                                originalSources(pom, folder(pom)).stream())
+                Stream.concat(sources, originalSources(pom, folder(pom)).stream())
                         .toList(),
-                others.stream()
-                        .flatMap(other -> resources(other).stream())
-                        .map(ResourceDirectory::path)
-                        .sorted()
-                        .toList(),
+                otherResources,
                 properties,
                 Stream.of("flyway", "liquibase")
                         .flatMap(tool -> settings(pom, tool, properties))

@@ -60,6 +60,18 @@ record FindingRow(
         Finding finding = reported.finding();
         String path = paths.apply(finding.path());
         Place place = reported.place();
+        List<CallChain> chains = finding.order()
+                .map(each -> List.of(CallChain.of(each, paths)))
+                .or(() -> finding.paths().map(each -> CallChain.of(each, paths, lines)))
+                .orElse(List.of());
+        List<Offer> offers = reported.offers().stream()
+                .map(each ->
+                        new Offer(each.premise(), paths.apply(each.path()), each.line(), each.fact(), each.advice()))
+                .toList();
+        List<Follower> followers = reported.followers().stream()
+                .map(each -> new Follower(
+                        paths.apply(each.finding().path()), each.place().line(), each.rule()))
+                .toList();
         return new FindingRow(
                 path,
                 place.line(),
@@ -76,36 +88,27 @@ record FindingRow(
                 Excerpt.of(path, reported.lines(), finding.start()),
                 reported.fingerprint().current(),
                 reported.fingerprint().legacy(),
-                finding.order()
-                        .map(each -> List.of(CallChain.of(each, paths)))
-                        .or(() -> finding.paths().map(each -> CallChain.of(each, paths, lines)))
-                        .orElse(List.of()),
+                chains,
                 related(reported, paths),
-                reported.offers().stream()
-                        .map(each -> new Offer(
-                                each.premise(), paths.apply(each.path()), each.line(), each.fact(), each.advice()))
-                        .toList(),
-                reported.followers().stream()
-                        .map(each -> new Follower(
-                                paths.apply(each.finding().path()), each.place().line(), each.rule()))
-                        .toList());
+                offers,
+                followers);
     }
 
     private static List<CallChain.Call> related(ReportedFinding reported, UnaryOperator<String> paths) {
         Finding finding = reported.finding();
-        return Stream.of(
-                        finding.related().stream()
-                                .map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line())),
-                        reported.repeats().stream()
-                                .map(each -> new CallChain.Call(
-                                        RepeatedFindings.label(finding),
-                                        paths.apply(finding.path()),
-                                        each.place().line())),
-                        reported.followers().stream()
-                                .map(each -> new CallChain.Call(
-                                        Printable.clean(FollowingFindings.label(each)),
-                                        paths.apply(each.finding().path()),
-                                        each.place().line())))
+        Stream<CallChain.Call> own = finding.related().stream()
+                .map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line()));
+        Stream<CallChain.Call> repeats = reported.repeats().stream()
+                .map(each -> new CallChain.Call(
+                        RepeatedFindings.label(finding),
+                        paths.apply(finding.path()),
+                        each.place().line()));
+        Stream<CallChain.Call> followers = reported.followers().stream()
+                .map(each -> new CallChain.Call(
+                        Printable.clean(FollowingFindings.label(each)),
+                        paths.apply(each.finding().path()),
+                        each.place().line()));
+        return Stream.of(own, repeats, followers)
                 .flatMap(each -> each)
                 .distinct()
                 .limit(MAX_RELATED)

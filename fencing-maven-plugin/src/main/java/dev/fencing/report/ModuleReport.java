@@ -44,14 +44,16 @@ public record ModuleReport(
     public static ModuleReport of(String name, Report report, UnaryOperator<String> paths) {
         Coverage coverage = report.coverage();
         Map<String, Lines> lines = new HashMap<>();
+        Stream<FindingRow> reported = report.findings().stream().map(each -> FindingRow.of(each, paths, lines, false));
+        Stream<FindingRow> baselined = report.baselined().stream().map(each -> FindingRow.of(each, paths, lines, true));
+        Stream<String> unread = coverage.inputs().stream()
+                .filter(input -> input.status() == Coverage.Status.UNREAD)
+                .map(input -> paths.apply(input.path()) + ": " + input.reason());
         return new ModuleReport(
                 Printable.clean(name),
                 State.CHECKED,
                 "Scanned " + coverage.scanned() + ".",
-                Stream.concat(
-                                report.findings().stream().map(each -> FindingRow.of(each, paths, lines, false)),
-                                report.baselined().stream().map(each -> FindingRow.of(each, paths, lines, true)))
-                        .toList(),
+                Stream.concat(reported, baselined).toList(),
                 WriteGroup.in(report, paths),
                 report.entryPoints().stream().map(each -> each.in(paths)).toList(),
                 report.steps().stream()
@@ -59,12 +61,7 @@ public record ModuleReport(
                         .toList(),
                 coverage.tables(),
                 coverage.withoutEpochColumn(),
-                Stream.concat(
-                                coverage.opaque().stream(),
-                                coverage.inputs().stream()
-                                        .filter(input -> input.status() == Coverage.Status.UNREAD)
-                                        .map(input -> paths.apply(input.path()) + ": " + input.reason()))
-                        .toList(),
+                Stream.concat(coverage.opaque().stream(), unread).toList(),
                 coverage.overrides().sentences(),
                 coverage.notes(),
                 report.stale().stream()

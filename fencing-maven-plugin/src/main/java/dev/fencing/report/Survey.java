@@ -7,6 +7,7 @@ import dev.fencing.rule.SurveyedJob.Guard;
 import dev.fencing.rule.SurveyedJob.Protection;
 import dev.fencing.rule.SurveyedJob.Written;
 import dev.fencing.rule.survey.InferredTable;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -257,36 +258,30 @@ public record Survey(
                                 .map(SurveyedJobTable.Judged::place),
                         computed.stream())
                 .findFirst();
-        List<Entry> entries = jobs.stream()
-                .map(job -> new Entry(
-                        job.found(),
-                        job.place(),
-                        job.found().tables().stream()
-                                .map(each -> new Use(
-                                        each, tables.apply(each.table()), writers.getOrDefault(each.table(), 1L) - 1))
-                                .sorted(Comparator.comparing(
-                                                (Use use) -> use.written().form())
-                                        .thenComparing(
-                                                use -> use.written().calls().size()))
-                                .toList(),
-                        jobTables.stream()
-                                .filter(table -> isWorker(job.found(), table))
-                                .min(Comparator.comparing(SurveyedJobTable::takeover)
-                                        .thenComparing(table ->
-                                                table.against(job.found().name()))),
-                        suspect))
-                .sorted(Comparator.comparing(Entry::isFenced)
-                        .thenComparing(each -> each.fault().orElse(Verdict.NONE))
-                        .thenComparing(each -> each.uses().isEmpty())
-                        .thenComparing(each -> each.riskiest().orElse(Form.INSERTS))
-                        .thenComparing(Comparator.comparing(Entry::shared)
-                                .thenComparing(each -> each.uses().size())
-                                .thenComparing(each -> each.job().effects().size())
-                                .reversed())
-                        .thenComparing(Entry::place))
-                .toList();
+        List<Entry> entries = new ArrayList<>();
+        for (Job job : jobs) {
+            List<Use> uses = job.found().tables().stream()
+                    .map(each -> new Use(each, tables.apply(each.table()), writers.getOrDefault(each.table(), 1L) - 1))
+                    .sorted(Comparator.comparing((Use use) -> use.written().form())
+                            .thenComparing(use -> use.written().calls().size()))
+                    .toList();
+            Optional<SurveyedJobTable> claimed = jobTables.stream()
+                    .filter(table -> isWorker(job.found(), table))
+                    .min(Comparator.comparing(SurveyedJobTable::takeover)
+                            .thenComparing(table -> table.against(job.found().name())));
+            entries.add(new Entry(job.found(), job.place(), uses, claimed, suspect));
+        }
+        entries.sort(Comparator.comparing(Entry::isFenced)
+                .thenComparing(each -> each.fault().orElse(Verdict.NONE))
+                .thenComparing(each -> each.uses().isEmpty())
+                .thenComparing(each -> each.riskiest().orElse(Form.INSERTS))
+                .thenComparing(Comparator.comparing(Entry::shared)
+                        .thenComparing(each -> each.uses().size())
+                        .thenComparing(each -> each.job().effects().size())
+                        .reversed())
+                .thenComparing(Entry::place));
         return new Survey(
-                entries,
+                List.copyOf(entries),
                 entries.stream()
                         .flatMap(each -> each.uses().stream())
                         .map(Use::table)

@@ -41,8 +41,9 @@ public record Assumption(String path, Span at, Span scope, List<Premise> premise
             return Optional.of("The assumption has no reason. State why it is true.");
         }
         try {
-            return Optional.of("The assumption expired on " + until + ". Verify it again, and extend it.")
-                    .filter(any -> !until.isEmpty() && LocalDate.parse(until).isBefore(today));
+            return !until.isEmpty() && LocalDate.parse(until).isBefore(today)
+                    ? Optional.of("The assumption expired on " + until + ". Verify it again, and extend it.")
+                    : Optional.empty();
         } catch (DateTimeParseException e) {
             return Optional.of(AllowanceMessages.forAnnotation(
                     new AllowanceTerms.Defect(AllowanceTerms.Defect.Kind.INVALID_DATE, until)));

@@ -101,9 +101,11 @@ record CallSteps(ForeignFlow flow, SearchPlace site) {
 
     /** Counts the parameters of a generated constructor. A library's function passes at most two arguments. */
     private int referencedParameters() {
+        if (!site.call().name().equals(BodySyntax.CONSTRUCTOR)) {
+            return 2;
+        }
         return flow.module
                 .type(site.frame().body().owner(site.call()))
-                .filter(any -> site.call().name().equals(BodySyntax.CONSTRUCTOR))
                 .flatMap(in -> IntStream.rangeClosed(1, in.type().fields().size())
                         .filter(count -> !Methods.components(in.type(), count).isEmpty())
                         .boxed()

@@ -201,23 +201,23 @@ public final class FileEvaluator {
      * Whether the code can run for a subclass: it is not overridden, or the subclass calls it through {@code super}.
      */
     private boolean inherits(Known type, EnclosingMember place) {
-        return type.isSame(place.in())
-                || place.method()
-                        .filter(method -> !method.isPrivate()
-                                && !method.name().equals("<init>")
-                                && module.mentions()
-                                        .find(method.name(), type.file())
-                                        .noneMatch(use -> type.type()
-                                                        .span()
-                                                        .contains(use.at().span())
-                                                && Trees.children(use.at()).stream()
-                                                        .anyMatch(each -> each instanceof Expression target
-                                                                && Trees.nameOf(target)
-                                                                        .equals("super")))
-                                && type.type().methods().stream()
-                                        .anyMatch(each -> module.methods()
-                                                .overrides(new Member(type, each), new Member(place.in(), method))))
-                        .isEmpty();
+        Method method = place.method().orElse(null);
+        if (type.isSame(place.in())
+                || method == null
+                || method.isPrivate()
+                || method.name().equals("<init>")) {
+            return true;
+        }
+        boolean callsSuper = module.mentions()
+                .find(method.name(), type.file())
+                .anyMatch(use -> type.type().span().contains(use.at().span())
+                        && Trees.children(use.at()).stream()
+                                .anyMatch(each -> each instanceof Expression target
+                                        && Trees.nameOf(target).equals("super")));
+        Member inherited = new Member(place.in(), method);
+        return callsSuper
+                || type.type().methods().stream()
+                        .noneMatch(each -> module.methods().overrides(new Member(type, each), inherited));
     }
 
     private MethodState evaluate(

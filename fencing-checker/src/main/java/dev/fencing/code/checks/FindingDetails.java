@@ -65,10 +65,14 @@ public record FindingDetails(
         Member member = code.get().member();
         CodeSummary summary = finding.code().orElseThrow().calling(jobStarts.bypassedAt(member, finding.start()));
         // A baseline accepts a finding about a table or an epoch only for the jobs that run its code today.
-        return finding.in(finding.table()
-                .or(() -> Optional.of("").filter(any -> finding.rule() == Rule.EpochNotFromClaim))
-                .filter(any -> member.field().isEmpty() || finding.statement().isPresent())
-                .map(table -> summary.runBy(pathCheck.jobs(code.get(), table)))
-                .orElse(summary));
+        Optional<String> table = finding.table();
+        if (table.isEmpty() && finding.rule() == Rule.EpochNotFromClaim) {
+            table = Optional.of("");
+        }
+        if (table.isEmpty()
+                || (member.field().isPresent() && finding.statement().isEmpty())) {
+            return finding.in(summary);
+        }
+        return finding.in(summary.runBy(pathCheck.jobs(code.get(), table.get())));
     }
 }

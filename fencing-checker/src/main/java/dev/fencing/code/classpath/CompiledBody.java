@@ -78,6 +78,8 @@ final class CompiledBody {
 
     /** Returns the method with its body, or unchanged if it is abstract. */
     static Method of(Bytecode file, Method method, List<String> erasedParameters) {
+        List<Expression> names =
+                method.parameters().stream().map(each -> name(each.name())).toList();
         return file.methods(method.name()).stream()
                 .filter(code -> Bytecode.parameters(code.desc).equals(erasedParameters))
                 .findFirst()
@@ -91,12 +93,7 @@ final class CompiledBody {
                         method.thrown(),
                         method.isPrivate(),
                         method.annotations(),
-                        Optional.of(new CompiledBody(file, "v")
-                                .convert(
-                                        code,
-                                        method.parameters().stream()
-                                                .map(each -> name(each.name()))
-                                                .toList()))))
+                        Optional.of(new CompiledBody(file, "v").convert(code, names))))
                 .orElse(method);
     }
 

@@ -255,13 +255,15 @@ final class EpochSources {
     }
 
     private static Optional<String> onlyRow(ClaimTable table, String sql) {
+        if (table.keyColumns().size() != 1) {
+            return Optional.empty();
+        }
         return Pattern.compile(
                         "(?i)\\b" + Pattern.quote(table.keyColumns().get(0)) + "\\s*+=\\s*+(\\d++|'[\\w .:-]*+')")
                 .matcher(sql)
                 .results()
                 .map(found -> found.group(1))
-                .findFirst()
-                .filter(any -> table.keyColumns().size() == 1);
+                .findFirst();
     }
 
     /** Returns the constant that a call passes for the parameter that is named after the table's key. */

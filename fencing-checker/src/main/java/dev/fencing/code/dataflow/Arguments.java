@@ -85,8 +85,10 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                         .filter(helper -> Names.isTextType(helper.result()))
                         .isPresent()
                 && SqlValues.isWhole(result);
+        if (!followed) {
+            return Value.unknown();
+        }
         return Value.DeclaredText.textOf(result)
-                .filter(any -> followed)
                 .<Value>map(text -> new Value.Row(List.of(new Value.DeclaredText(text))))
                 .orElseGet(Value::unknown);
     }

@@ -75,23 +75,18 @@ final class CallOrigins {
         Optional<Callee> callee = body.callees().of(call);
         callee.ifPresent(known -> new HandedArguments(body, evaluator, objects).hand(call, known, object, arguments));
         replaced.apply(call);
-        return remember(
-                call,
-                replaced.resultOf(call)
-                        .or(() -> sameValue(call))
-                        .or(() -> types.hasTickets()
-                                ? new TicketRows(body, evaluator).of(call, arguments)
-                                : Optional.empty())
-                        .or(() -> callee.flatMap(known -> results.ofCallee(call, known, object, arguments, result)))
-                        .or(() -> object.flatMap(each -> fields().ofGetter(call, each, result)))
-                        .or(() -> types.hasTickets()
-                                        && NewTickets.of(body.module()).isOne(body, call)
-                                ? Optional.of(Value.claim())
-                                : Optional.empty())
-                        .or(() -> result instanceof Value.Plain && !result.isClaim()
-                                ? results.withoutBody(call, receiver, arguments)
-                                : Optional.empty())
-                        .orElse(result));
+        Optional<Value> origin = replaced.resultOf(call)
+                .or(() -> sameValue(call))
+                .or(() -> types.hasTickets() ? new TicketRows(body, evaluator).of(call, arguments) : Optional.empty())
+                .or(() -> callee.flatMap(known -> results.ofCallee(call, known, object, arguments, result)))
+                .or(() -> object.flatMap(each -> fields().ofGetter(call, each, result)))
+                .or(() -> types.hasTickets() && NewTickets.of(body.module()).isOne(body, call)
+                        ? Optional.of(Value.claim())
+                        : Optional.empty())
+                .or(() -> result instanceof Value.Plain && !result.isClaim()
+                        ? results.withoutBody(call, receiver, arguments)
+                        : Optional.empty());
+        return remember(call, origin.orElse(result));
     }
 
     /** The same for a method reference that receives {@code input}. */
@@ -165,15 +160,14 @@ final class CallOrigins {
         Optional<Expression> operand = operands.size() == 1
                 ? Optional.of(operands.get(0))
                 : body.callees().hasSource(call) ? Optional.empty() : keptNumber(call);
-        return operand.map(this::valueOf)
-                .filter(value -> value.isClaim() || value.isForeign())
-                .or(() -> Optional.of(call)
-                        .filter(any -> types.hasTickets())
-                        .flatMap(any -> FreshValues.converted(body.types(), call))
-                        .filter(each ->
-                                body.types().of(each).map(types::isTicket).orElse(true))
-                        .map(this::valueOf)
-                        .filter(value -> value.isClaim() || value.isForeign()));
+        Optional<Value> direct = operand.map(this::valueOf).filter(value -> value.isClaim() || value.isForeign());
+        if (direct.isPresent() || !types.hasTickets()) {
+            return direct;
+        }
+        return FreshValues.converted(body.types(), call)
+                .filter(each -> body.types().of(each).map(types::isTicket).orElse(true))
+                .map(this::valueOf)
+                .filter(value -> value.isClaim() || value.isForeign());
     }
 
     private Optional<Value> defaulted(Expression ticket) {

@@ -31,8 +31,8 @@ record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObj
                     && !EpochResults.isClaimed(value)
                     && !value.isNull()
                     && !(value instanceof Value.Bean bean && bean.entries().hasClaim());
-            Optional<Source> source = objects.foreign(value)
-                    .or(() -> Optional.<Source>of(new Source.Unknown()).filter(any -> isLost));
+            Optional<Source> source =
+                    objects.foreign(value).or(() -> isLost ? Optional.of(new Source.Unknown()) : Optional.empty());
             if (source.isPresent() && (objects.carries(callee, i) || takesUnmarkedEpoch(callee, i))) {
                 body.handed()
                         .add(new MethodState.Handed(

@@ -181,14 +181,16 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         boolean mayWrite = body.place().method().isEmpty()
                 || body.isInlined()
                 || body.place().permission() instanceof Permission.FencedWrite;
-        return Optional.of(statements.get(0))
-                .filter(any -> kept)
-                // MySQL would read the rest of "UPDATE #__orders" as a comment, but the method replaces that marker by
-                // a prefix.
-                .map(statement -> statement instanceof Value.Text text
-                                && Expansion.strings(text.text()).anyMatch(each -> each.contains("#__"))
-                        ? new Value.Text(Formats.replace(text.text(), "#__", TextExpression.hole(at), at))
-                        : statement)
-                .map(statement -> mayWrite ? StringModel.approximate(statement) : statement);
+        if (!kept) {
+            return Optional.empty();
+        }
+        Value statement = statements.get(0);
+        // MySQL would read the rest of "UPDATE #__orders" as a comment, but the method replaces that marker by a
+        // prefix.
+        if (statement instanceof Value.Text text
+                && Expansion.strings(text.text()).anyMatch(each -> each.contains("#__"))) {
+            statement = new Value.Text(Formats.replace(text.text(), "#__", TextExpression.hole(at), at));
+        }
+        return Optional.of(mayWrite ? StringModel.approximate(statement) : statement);
     }
 }

@@ -2,6 +2,7 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
@@ -11,6 +12,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.types.FreshValues;
 import java.util.IdentityHashMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -35,17 +37,14 @@ final class NewTickets {
     }
 
     boolean isOne(MethodState body, Expression.Call call) {
+        Optional<Member> member = body.place().member();
         return call.arguments().isEmpty()
-                && body.place()
-                        .member()
-                        .filter(member ->
-                                ClaimCallers.of(module).has(member.method().name()))
-                        .filter(any -> body.place().claims()
-                                || passedToClaims(body.types().syntax()).contains(call.span()))
-                        .filter(any ->
-                                body.types().of(call).map(types::isTicket).orElse(true))
-                        .filter(member -> isFresh(new Mention(member, call)))
-                        .isPresent();
+                && member.isPresent()
+                && ClaimCallers.of(module).has(member.get().method().name())
+                && (body.place().claims()
+                        || passedToClaims(body.types().syntax()).contains(call.span()))
+                && body.types().of(call).map(types::isTicket).orElse(true)
+                && isFresh(new Mention(member.get(), call));
     }
 
     private boolean isFresh(Mention value) {

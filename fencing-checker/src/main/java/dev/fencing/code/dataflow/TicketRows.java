@@ -109,22 +109,18 @@ record TicketRows(MethodState body, ExpressionEvaluator evaluator) {
                 .toList();
         return !parameters.isEmpty()
                 && !results.isEmpty()
-                && results.stream()
-                        .allMatch(result ->
-                                result instanceof Expression.New made
-                                        && types.callees()
-                                                .of(made)
-                                                .map(Callee::epochs)
-                                                .filter(epochs -> !epochs.isEmpty()
-                                                        && epochs.stream()
-                                                                .flatMap(position -> syntax
-                                                                        .sources()
-                                                                        .ends(made.arguments()
-                                                                                .get(position))
-                                                                        .stream())
-                                                                .allMatch(ticket -> isColumn(
-                                                                        types, ticket, parameters.get(0), labels)))
-                                                .isPresent());
+                && results.stream().allMatch(result -> {
+                    if (!(result instanceof Expression.New made)) {
+                        return false;
+                    }
+                    Set<Integer> epochs =
+                            types.callees().of(made).map(Callee::epochs).orElse(Set.of());
+                    return !epochs.isEmpty()
+                            && epochs.stream()
+                                    .map(made.arguments()::get)
+                                    .flatMap(argument -> syntax.sources().ends(argument).stream())
+                                    .allMatch(ticket -> isColumn(types, ticket, parameters.get(0), labels));
+                });
     }
 
     private static boolean isColumn(BodyTypes types, Expression value, Parameter row, Set<String> labels) {

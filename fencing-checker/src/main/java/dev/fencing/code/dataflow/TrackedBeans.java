@@ -234,7 +234,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
     Optional<Value> builder(Expression.Call call) {
         boolean begins = call.name().toLowerCase(Locale.ROOT).endsWith("builder")
                 && call.arguments().isEmpty();
-        Optional<String> type = call.receiver().filter(any -> begins).flatMap(body.types()::named);
+        Optional<String> type = begins ? call.receiver().flatMap(body.types()::named) : Optional.empty();
         if (type.isEmpty() || Libraries.ALL.knows(type.get()) || type.get().startsWith("java")) {
             return Optional.empty();
         }

@@ -74,10 +74,10 @@ record ForcedVersions(CallGraph graph, FencedEntities entities) {
         return locked.stream().flatMap(entity -> {
             String name = entity.className();
             Optional<Attribute> version = entities.version(entity);
-            return Stream.of(new Change(name, version, Change.Depth.SELF, Change.Kind.FIELDS)
+            return version.isPresent() || graph.module().mapped(name).isPresent()
+                    ? Stream.of(new Change(name, version, Change.Depth.SELF, Change.Kind.FIELDS)
                             .from(Change.Source.MANAGED))
-                    .filter(any ->
-                            version.isPresent() || graph.module().mapped(name).isPresent());
+                    : Stream.empty();
         });
     }
 

@@ -107,8 +107,9 @@ public final class NewChildren {
     /** Returns the value that an assignment or a plain setter stores in an attribute. */
     private Optional<Expression> assigned(TypedBody body, Expression change, String attribute) {
         if (change instanceof Expression.Assignment assignment) {
-            return Optional.of(assignment.value())
-                    .filter(any -> Trees.nameOf(assignment.target()).equals(attribute));
+            return Trees.nameOf(assignment.target()).equals(attribute)
+                    ? Optional.of(assignment.value())
+                    : Optional.empty();
         }
         return change instanceof Expression.Call call
                         && call.arguments().size() == 1
@@ -220,22 +221,15 @@ public final class NewChildren {
 
     private Set<State> passed(Question question, int position) {
         Member member = question.member();
-        return member.isCompiled()
-                        || graph.callers(member).isEmpty()
-                        || EntryPoints.of(graph).isCalledByFramework(member)
-                ? UNKNOWN
-                : union(graph.callers(member).stream()
-                        .flatMap(site -> graph
-                                .body(site.caller())
-                                .operands(
-                                        site.call(),
-                                        position,
-                                        member.method()
-                                                .parameters()
-                                                .get(position)
-                                                .many())
-                                .stream()
-                                .map(each -> question.about(site.caller(), each))));
+        if (member.isCompiled()
+                || graph.callers(member).isEmpty()
+                || EntryPoints.of(graph).isCalledByFramework(member)) {
+            return UNKNOWN;
+        }
+        boolean many = member.method().parameters().get(position).many();
+        return union(graph.callers(member).stream()
+                .flatMap(site -> graph.body(site.caller()).operands(site.call(), position, many).stream()
+                        .map(each -> question.about(site.caller(), each))));
     }
 
     /** Whether a use of a new entity, or of a container, leaves the associations or the elements as they are. */

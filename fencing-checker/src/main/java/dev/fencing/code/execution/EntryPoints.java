@@ -72,7 +72,7 @@ public final class EntryPoints {
             case UNFENCED -> Optional.of(Start.UNFENCED);
             case CLAIMED -> Optional.of(Start.CLAIMED);
             case ELSEWHERE ->
-                Optional.of(Start.ESCAPED).filter(any -> Placements.of(graph).isInJobCallback(member, code));
+                Placements.of(graph).isInJobCallback(member, code) ? Optional.of(Start.ESCAPED) : Optional.empty();
             case INLINE, SEPARATE, SUSPENDED, CARRIED -> Optional.empty();
         };
     }
@@ -180,7 +180,7 @@ public final class EntryPoints {
         Optional<JobCode.Kind> kind = JobCode.of(module).calledAs(member);
         if (!member.hasBody()) {
             // A declaration that takes a claim must check it, unless a job is known to call it.
-            return Optional.of(Start.CLAIMED).filter(any -> !isDeclaration(member) && !isCalled(member));
+            return isDeclaration(member) || isCalled(member) ? Optional.empty() : Optional.of(Start.CLAIMED);
         } else if (isDeclaration(member)) {
             return Optional.empty();
         } else if (jobs.annotation(member).isPresent()) {
@@ -239,7 +239,7 @@ public final class EntryPoints {
         } else if (!published || frameworks.receivesResults(listener)) {
             return Optional.of(unlessDeclared(listener, Start.UNKNOWN));
         }
-        return Optional.of(Start.EVENT).filter(any -> frameworks.isRerouted());
+        return frameworks.isRerouted() ? Optional.of(Start.EVENT) : Optional.empty();
     }
 
     /** Returns what the class of an entry point says about it, or else the fallback. */

@@ -214,7 +214,7 @@ public final class JobCode {
                 || declaresClaim(member)) {
             return Optional.of(Kind.DECLARED);
         }
-        return calledAs(member).or(() -> Optional.of(Kind.CLAIM_HOLDER).filter(any -> hasClaim(member)));
+        return calledAs(member).or(() -> hasClaim(member) ? Optional.of(Kind.CLAIM_HOLDER) : Optional.empty());
     }
 
     private boolean declaresClaim(Member member) {

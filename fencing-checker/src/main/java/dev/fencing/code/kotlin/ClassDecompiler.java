@@ -263,9 +263,9 @@ final class ClassDecompiler {
                         ref.parameters().stream())
                 .toList();
         // The code of a default method or an open suspend function may be in a static method with the same slots.
-        ClassFile holder = classes.find(file.name() + "$DefaultImpls")
-                .filter(any -> !method.hasCode())
-                .orElse(file);
+        ClassFile holder = method.hasCode()
+                ? file
+                : classes.find(file.name() + "$DefaultImpls").orElse(file);
         Optional<Code> code = holder.method(holder.equals(file) ? ref.name() + "$suspendImpl" : ref.name(), types)
                 .or(() -> Optional.of(method).filter(Declared::hasCode))
                 .map(Code::new);
@@ -344,8 +344,8 @@ final class ClassDecompiler {
                 && classes.find(file.name() + "$Companion")
                         .flatMap(companion ->
                                 companion.method(method.name(), method.ref().parameters()))
-                        .filter(each -> !method.name().startsWith("<"))
-                        .isPresent();
+                        .isPresent()
+                && !method.name().startsWith("<");
     }
 
     /** An abstract method has no table of variables, so the names of its parameters come from the source. */

@@ -96,8 +96,8 @@ record ClosureDecompiler(Body body) {
         if (isFunction && type.supertypes().get(0).contains("Reference") && !given.isEmpty()) {
             fields.put("receiver", arguments.get(1));
         }
-        Function<Ref, Optional<StackValue>> captured = field -> Optional.ofNullable(fields.get(field.name()))
-                .filter(any -> field.owner().equals(name));
+        Function<Ref, Optional<StackValue>> captured =
+                field -> field.owner().equals(name) ? Optional.ofNullable(fields.get(field.name())) : Optional.empty();
         return isFunction
                 ? function(type, fields, captured)
                 : StackValue.computed(

@@ -49,8 +49,10 @@ record Getters(KotlinClasses classes) {
 
     /** A companion's fields are in the enclosing class. */
     private Optional<Ref> throughAccessor(Ref call) {
+        if (!call.name().endsWith("$cp")) {
+            return Optional.empty();
+        }
         return classes.find(call.owner())
-                .filter(any -> call.name().endsWith("$cp"))
                 .flatMap(outer ->
                         outer.method(call.name(), call.parameters()).flatMap(each -> new Code(each).member(0)));
     }

@@ -143,9 +143,10 @@ final class ResultColumns {
         }
         Optional<String> name = part instanceof Component component ? Optional.of(component.name()) : Optional.empty();
         if (value instanceof Expression.Call call) {
-            return Optional.of(call)
-                    .filter(any -> (whole || name.isPresent()) && !executes.test(call))
-                    .flatMap(any -> returned.apply(call, name))
+            if ((!whole && name.isEmpty()) || executes.test(call)) {
+                return call(call, part);
+            }
+            return returned.apply(call, name)
                     .map(column -> new Column(call, column.column(), 0, Optional.of(column)))
                     .or(() -> call(call, part));
         }
@@ -253,7 +254,7 @@ final class ResultColumns {
             return Optional.of(new Label(text.text().text().toLowerCase(Locale.ROOT)));
         }
         if (first instanceof Expression.Value number) {
-            return Optional.<Part>of(new Label(number.asWritten())).filter(any -> getter);
+            return getter ? Optional.of(new Label(number.asWritten())) : Optional.empty();
         }
         boolean index = variables
                 .variable(first)
@@ -274,10 +275,10 @@ final class ResultColumns {
             return type.flatMap(this::plainRecord).map(any -> new Label(Names.snakeCase(component.name())));
         }
         // Without a class, queryForList(sql, …) keeps the rows as they are, and query() leaves them to the next call.
-        return Optional.of(part)
-                .filter(any -> (type.isPresent() || call.arguments().isEmpty())
-                        ? part instanceof Whole
-                        : part instanceof Label && call.name().equals("queryForList"));
+        boolean fits = (type.isPresent() || call.arguments().isEmpty())
+                ? part instanceof Whole
+                : part instanceof Label && call.name().equals("queryForList");
+        return fits ? Optional.of(part) : Optional.empty();
     }
 
     /** Returns a record whose accessors return the arguments of its constructor. */

@@ -398,23 +398,22 @@ public final class Paths {
 
     /** Whether a claim check fences a write on every path that is a job's, and there is such a path. */
     public boolean isChecked(PathStep write) {
-        return mayBeChecked(write.member(), write.reach())
-                && Links.of(graph).above(Stream.of(write.member())).stream()
-                                .flatMap(member -> steps(member).stream())
-                                .filter(step -> step.reach()
-                                                .table()
-                                                .equals(write.reach().table())
-                                        && start(step).isPresent())
-                                .filter(step -> writes(step).stream()
-                                        .anyMatch(each -> each.path()
-                                                .get(each.path().size() - 1)
-                                                .key()
-                                                .equals(write.key())))
-                                .map(step -> step.reach().check() == Reach.Check.PROVED
-                                        ? 1
-                                        : step.reach().from(start(step).orElseThrow()) == Verdict.ACCEPTED ? 0 : -1)
-                                .reduce(0, (one, other) -> one < 0 || other < 0 ? -1 : Math.max(one, other))
-                        > 0;
+        if (!mayBeChecked(write.member(), write.reach())) {
+            return false;
+        }
+        List<PathStep> entries = Links.of(graph).above(Stream.of(write.member())).stream()
+                .flatMap(member -> steps(member).stream())
+                .filter(step -> step.reach().table().equals(write.reach().table())
+                        && start(step).isPresent())
+                .filter(step -> writes(step).stream()
+                        .anyMatch(each ->
+                                each.path().get(each.path().size() - 1).key().equals(write.key())))
+                .toList();
+        Predicate<PathStep> isProved = step -> step.reach().check() == Reach.Check.PROVED;
+        return entries.stream().anyMatch(isProved)
+                && entries.stream()
+                        .filter(isProved.negate())
+                        .allMatch(step -> step.reach().from(start(step).orElseThrow()) == Verdict.ACCEPTED);
     }
 
     ClaimChecks checks() {

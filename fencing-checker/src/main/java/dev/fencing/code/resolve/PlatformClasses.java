@@ -34,11 +34,13 @@ public final class PlatformClasses {
     private static Optional<Set<String>> load(String name, boolean isStatic) {
         try {
             Class<?> type = Class.forName(name, false, ClassLoader.getPlatformClassLoader());
+            if (!Modifier.isPublic(type.getModifiers())) {
+                return Optional.empty();
+            }
             return Optional.of(Stream.of(type.getMethods())
-                            .filter(each -> Modifier.isStatic(each.getModifiers()) == isStatic)
-                            .map(each -> each.getName())
-                            .collect(Collectors.toSet()))
-                    .filter(any -> Modifier.isPublic(type.getModifiers()));
+                    .filter(each -> Modifier.isStatic(each.getModifiers()) == isStatic)
+                    .map(each -> each.getName())
+                    .collect(Collectors.toSet()));
         } catch (ClassNotFoundException | LinkageError e) {
             return Optional.empty();
         }

@@ -152,22 +152,11 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
                 .map(each -> isZero(each) || Trees.isLiteral(each, "0") ? "0" : Trees.isLiteral(each, "1") ? "1" : "?")
                 .collect(Collectors.joining());
         int order = Character.compare(sides.charAt(0), sides.charAt(1));
-        return Optional.ofNullable(Map.of(
-                                "==",
-                                order == 0,
-                                "!=",
-                                order != 0,
-                                "<",
-                                order < 0,
-                                "<=",
-                                order <= 0,
-                                ">",
-                                order > 0,
-                                ">=",
-                                order >= 0)
-                        .get(test.operator()))
-                .filter(any -> !sides.contains("?"))
-                .map(String::valueOf);
+        Map<String, Boolean> results = Map.of(
+                "==", order == 0, "!=", order != 0, "<", order < 0, "<=", order <= 0, ">", order > 0, ">=", order >= 0);
+        return sides.contains("?")
+                ? Optional.empty()
+                : Optional.ofNullable(results.get(test.operator())).map(String::valueOf);
     }
 
     private static boolean isComparison(Expression.Operation test) {

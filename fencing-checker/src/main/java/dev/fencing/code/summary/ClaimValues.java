@@ -130,9 +130,10 @@ public final class ClaimValues implements LockedValues.Evaluated {
     /** Returns the name of an enum constant, if that is what a method of it returns. */
     static Optional<BoundValue.Constant> converted(
             ProgramIndex module, BodyTypes types, Expression value, String method) {
-        return Optional.of(value)
-                .filter(any -> method.equals("toString") || method.equals("name"))
-                .flatMap(types::field)
+        if (!method.equals("toString") && !method.equals("name")) {
+            return Optional.empty();
+        }
+        return types.field(value)
                 .filter(known -> enumNames(known).contains(known.field().name()))
                 .filter(known -> method.equals("name")
                         || module.methods().of(known.in(), "toString").isEmpty())

@@ -210,8 +210,7 @@ public final class Callees {
     /** Like {@link #owner}, but an unqualified call is made on the enclosing class. */
     public Optional<String> ownerOrSelf(Expression.Call call) {
         return owner(call)
-                .or(() -> Optional.of(types.member().className())
-                        .filter(any -> call.receiver().isEmpty()));
+                .or(() -> call.receiver().isEmpty() ? Optional.of(types.member().className()) : Optional.empty());
     }
 
     /** Returns the type of a call's receiver, or the class from which a static import takes its method. */
@@ -325,7 +324,7 @@ public final class Callees {
                 ? unlisted
                 : StoredRecords.base(owner, module)
                         .or(() -> new Repositories(module).base(owner))
-                        .or(() -> Optional.of(LibraryTypes.RESULT_SET).filter(any -> mayBeRows))
+                        .or(() -> mayBeRows ? Optional.of(LibraryTypes.RESULT_SET) : Optional.empty())
                         .map(base -> Libraries.ALL.operations(base, call.name()))
                         .orElse(List.of());
     }

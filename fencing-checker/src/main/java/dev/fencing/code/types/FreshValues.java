@@ -63,9 +63,7 @@ public final class FreshValues {
                 && (PARSING.contains(call.name()) ? !types.callees().hasSource(call) : isCodec(types, call))) {
             return Optional.of(call.arguments().get(0));
         }
-        return call.receiver()
-                .filter(any ->
-                        PRINTING.contains(call.name()) && !types.callees().hasSource(call));
+        return PRINTING.contains(call.name()) && !types.callees().hasSource(call) ? call.receiver() : Optional.empty();
     }
 
     /** {@code Uuids.toBytes(ticket)}, whose class may be missing. */
@@ -100,8 +98,9 @@ public final class FreshValues {
         BodyTypes types = BodyTypes.in(module, use.member());
         Optional<Repeated> found = first(types.syntax().sources().ends(use.at()).stream()
                 .map(end -> withRecursion(types, use, end, path)
-                        .or(() -> Optional.of(new Repeated(use, "is made once for several claims"))
-                                .filter(any -> new Repetition(types).repeats(use.at(), end)))));
+                        .or(() -> new Repetition(types).repeats(use.at(), end)
+                                ? Optional.of(new Repeated(use, "is made once for several claims"))
+                                : Optional.empty())));
         active.remove(use.at());
         return found;
     }

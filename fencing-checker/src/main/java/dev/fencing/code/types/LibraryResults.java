@@ -92,9 +92,9 @@ record LibraryResults(BodyTypes types) {
                 : types.type(call.arguments().get(0));
         Optional<StaticType> special = generatedRecord(call)
                 .or(() -> call.arguments().isEmpty() ? byName(call, name) : Optional.empty())
-                .or(() -> Optional.of(receiver)
-                        .filter(any ->
-                                StoredRecords.returnsSame(name) && StoredRecords.isOne(receiver.name(), types.module)))
+                .or(() -> StoredRecords.returnsSame(name) && StoredRecords.isOne(receiver.name(), types.module)
+                        ? Optional.of(receiver)
+                        : Optional.empty())
                 .or(() -> new Repositories(types.module)
                         .entity(receiver)
                         .map(row -> ManagedEntities.returnsEntity(name) ? row.guess() : StaticType.listOf(row)))

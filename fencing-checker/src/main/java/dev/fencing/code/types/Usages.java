@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the uses of a method or field. A use that cannot be resolved counts if its name matches. */
@@ -110,18 +111,12 @@ public record Usages(ProgramIndex module) {
     public List<Mention> writes(KnownField field) {
         String name = field.field().name();
         // Many classes can have a field of one name, and nearly all of its uses are reads.
-        Stream<Mention> others = field.field().isPrivate()
-                ? Stream.empty()
-                : module
-                        .shared(
-                                Changes.class,
-                                name,
-                                () -> new Changes(module.mentions()
-                                        .find(name)
-                                        .filter(use -> change(use).isPresent())
-                                        .toList()))
-                        .uses()
-                        .stream();
+        Supplier<Changes> search = () -> new Changes(module.mentions()
+                .find(name)
+                .filter(use -> change(use).isPresent())
+                .toList());
+        Stream<Mention> others =
+                field.field().isPrivate() ? Stream.empty() : module.shared(Changes.class, name, search).uses().stream();
         return accesses(field, ownFileFirst(name, field.in(), others))
                 .flatMap(use -> change(use).map(at -> new Mention(use.member(), at)).stream())
                 .toList();

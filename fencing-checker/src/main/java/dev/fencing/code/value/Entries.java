@@ -67,7 +67,7 @@ public final class Entries {
         }
         return Stream.concat(
                         others.stream().flatMap(each -> each.get(name).stream()),
-                        Stream.of(UNKNOWN).filter(any -> escaped && !isConstant(name)))
+                        escaped && !isConstant(name) ? Stream.of(UNKNOWN) : Stream.empty())
                 .reduce(Bound::or)
                 .or(() -> nameless.values().stream().findFirst());
     }

@@ -107,7 +107,7 @@ public final class Wrapper implements Mutable {
                         .reduce((one, other) -> one.then(" AND ", at).then(other))
                         .orElse(Fragment.unknown(at)))
                 .reduce((one, other) -> one.then(" OR ", at).then(other))
-                .or(() -> Optional.of(Fragment.unknown(at)).filter(any -> escaped))
+                .or(() -> escaped ? Optional.of(Fragment.unknown(at)) : Optional.empty())
                 .map(all -> escaped ? all.then(" OR ", at).then(Fragment.unknown(at)) : all);
     }
 

@@ -24,7 +24,7 @@ public final class ClaimEnd {
         RowChange change = new RowChange(table, scope, RowChange.inlined(update.assignments(), table, setting));
         boolean clears = Stream.concat(
                         change.to(table.epochColumn()),
-                        change.to(table.leaseColumn()).filter(any -> !table.hasStatus()))
+                        table.hasStatus() ? Stream.empty() : change.to(table.leaseColumn()))
                 .anyMatch(each -> each.value().size() == 1 && each.value().is(0, "NULL"));
         List<BoundValue.Constant> choices = change.to(table.statusColumn())
                 .filter(each -> each.value().size() == 1)

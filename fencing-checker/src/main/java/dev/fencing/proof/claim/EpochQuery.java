@@ -91,7 +91,7 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
             Set<String> values = select.items().stream()
                     .flatMap(item -> StoredEpochs.sessionValues(item.value()).stream())
                     .collect(Collectors.toSet());
-            return Optional.of(new EpochQuery(Kind.SESSION, values, Map.of())).filter(any -> session);
+            return session ? Optional.of(new EpochQuery(Kind.SESSION, values, Map.of())) : Optional.empty();
         }
         Set<String> labels = new HashSet<>();
         boolean named = false;

@@ -138,7 +138,7 @@ public final class Move {
     }
 
     private boolean finds(JobRow row, boolean isExpected) {
-        Optional<String> status = Optional.of(row.status()).filter(any -> countsAsHeld(row));
+        Optional<String> status = countsAsHeld(row) ? Optional.of(row.status()) : Optional.empty();
         return condition.test(new RowState(status, row.lease(), isExpected, true, true, Optional.of(row)));
     }
 

@@ -90,16 +90,10 @@ record NewRow(
         boolean mayClaim = claimed || leased || (status == StatusValue.UNKNOWN && change.setsLease());
         if (epoch instanceof Term.NextValue || (mayClaim && EpochChange.isPositive(epoch))) {
 
+            Grant grant = new Grant(
+                    isCertain(row), value -> !takesOver && isConstant(value, epoch), value -> false, Map.of());
             return new ClaimVerdict.Sound(
-                    Optional.of(new Grant(
-                                    isCertain(row),
-                                    value -> !takesOver && isConstant(value, epoch),
-                                    value -> false,
-                                    Map.of()))
-                            .filter(grant -> mayClaim),
-                    false,
-                    List.of(),
-                    EpochChange.isPositive(epoch));
+                    mayClaim ? Optional.of(grant) : Optional.empty(), false, List.of(), EpochChange.isPositive(epoch));
         }
         boolean copied = scope.epochNames().rules().newRowsStartAtZero()
                 && !row.from().isEmpty()

@@ -68,7 +68,7 @@ record RowEffect(
             return Optional.empty();
         }
         boolean isTime = change.timeOf(assignment).base() == RelativeTime.Base.DATABASE_CLOCK;
-        return literal(assignment.value()).or(() -> Optional.of(JobRow.OTHER).filter(any -> isTime));
+        return literal(assignment.value()).or(() -> isTime ? Optional.of(JobRow.OTHER) : Optional.empty());
     }
 
     private static Optional<String> literal(Tokens value) {

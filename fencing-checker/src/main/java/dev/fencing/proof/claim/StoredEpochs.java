@@ -33,7 +33,7 @@ public final class StoredEpochs {
                 .map(value::nameOf)
                 .flatMap(name -> switch (name) {
                     case "nextval", "next", "currval", "lastval", "previous" -> Stream.of("sequence");
-                    default -> Stream.of(name).filter(any -> name.equals("last_insert_id") || name.startsWith("@"));
+                    default -> name.equals("last_insert_id") || name.startsWith("@") ? Stream.of(name) : Stream.empty();
                 })
                 .collect(Collectors.toSet());
     }

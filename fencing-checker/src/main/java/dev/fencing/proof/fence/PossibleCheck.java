@@ -88,7 +88,7 @@ public record PossibleCheck(ClaimTable table, Optional<JobRowCheck.Checked> know
                                 each.has(TokenKind.HOLE) && (names(each, table.epochColumn()) || hasUnknownTest(each)))
                 || (isRequired.test(table.epochColumn())
                         && (table.hasTicket() || table.keyColumns().stream().allMatch(isRequired)));
-        return Optional.of(new PossibleCheck(table, Optional.empty())).filter(any -> isPossible);
+        return isPossible ? Optional.of(new PossibleCheck(table, Optional.empty())) : Optional.empty();
     }
 
     /** A computed value after "id =" cannot hide a comparison of the epoch. */

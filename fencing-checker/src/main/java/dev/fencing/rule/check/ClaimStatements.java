@@ -23,6 +23,7 @@ import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
@@ -69,26 +70,21 @@ public record ClaimStatements(Declarations declarations) {
         List<Claim> claims = new ArrayList<>();
         for (Write write : text.writes()) {
             if (write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Known known) {
-                declarations
-                        .claim(known.table())
-                        .map(table -> ClaimProof.check(toTable, table, ProofRules.CODE, setting))
-                        .flatMap(verdict ->
-                                verdict instanceof ClaimVerdict.Sound sound ? sound.grant() : Optional.empty())
-                        .ifPresent(grant -> claims.add(new Claim(
-                                grant,
-                                values(grant.stored(), setting),
-                                grant.tickets().stream()
-                                        .flatMap(each -> setting.bound().apply(each).stream())
-                                        .toList(),
-                                RowKeys.of(
-                                        write,
-                                        text.tokens(),
-                                        declarations.claim(known.table()).orElseThrow()),
-                                ClaimOutput.of(
-                                        text.tokens(),
-                                        write,
-                                        declarations.claim(known.table()).orElseThrow()),
-                                inSession(write, text))));
+                ClaimTable table = declarations.claim(known.table()).orElse(null);
+                if (table != null
+                        && ClaimProof.check(toTable, table, ProofRules.CODE, setting)
+                                instanceof ClaimVerdict.Sound sound) {
+                    sound.grant()
+                            .ifPresent(grant -> claims.add(new Claim(
+                                    grant,
+                                    values(grant.stored(), setting),
+                                    grant.tickets().stream()
+                                            .flatMap(each -> setting.bound().apply(each).stream())
+                                            .toList(),
+                                    RowKeys.of(write, text.tokens(), table),
+                                    ClaimOutput.of(text.tokens(), write, table),
+                                    inSession(write, text))));
+                }
             }
         }
         return claims;
@@ -113,23 +109,16 @@ public record ClaimStatements(Declarations declarations) {
     public boolean endsAnyClaimOfKey(ParsedSql written, WriteContext context) {
         ParsedSql text = ConfiguredTables.resolve(written, context.configuredTables(), declarations);
         return changesHeldRows(written, context)
-                && text.writes().stream()
-                        .anyMatch(write ->
-                                write instanceof Write.ToTable toTable
-                                        && Target.tableOf(write)
-                                                .flatMap(declarations::claim)
-                                                .filter(table -> !RowKeys.of(write, text.tokens(), table)
-                                                        .values()
-                                                        .isEmpty())
-                                                .filter(table -> !ClaimProof.moves(
-                                                                toTable,
-                                                                table,
-                                                                ProofRules.CODE,
-                                                                setting(text, context),
-                                                                true)
-                                                        .stream()
-                                                        .allMatch(Move::keepsClaim))
-                                                .isPresent());
+                && text.writes().stream().anyMatch(write -> endsClaimOfKey(write, text, context));
+    }
+
+    private boolean endsClaimOfKey(Write write, ParsedSql text, WriteContext context) {
+        Optional<ClaimTable> table = Target.tableOf(write).flatMap(declarations::claim);
+        return write instanceof Write.ToTable toTable
+                && table.isPresent()
+                && !RowKeys.of(write, text.tokens(), table.get()).values().isEmpty()
+                && !ClaimProof.moves(toTable, table.get(), ProofRules.CODE, setting(text, context), true).stream()
+                        .allMatch(Move::keepsClaim);
     }
 
     public List<Read> readsIn(ParsedSql text, WriteContext context) {

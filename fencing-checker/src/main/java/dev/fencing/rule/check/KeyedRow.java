@@ -105,6 +105,8 @@ public record KeyedRow(ClaimTable table, boolean isInsert, List<Part> key) {
         } else if (value instanceof Term.Text || value instanceof Term.Numeral) {
             return Optional.of(new Part(Optional.empty(), Optional.of(value.toString())));
         }
-        return Optional.of(new Part(Optional.empty(), Optional.empty())).filter(any -> value instanceof Term.Column);
+        return value instanceof Term.Column
+                ? Optional.of(new Part(Optional.empty(), Optional.empty()))
+                : Optional.empty();
     }
 }

@@ -57,8 +57,10 @@ final class NonJobRules {
     }
 
     private static WriteSite markAllowed(WriteSite site, WriteContext context) {
+        if (site.status() != WriteSite.Status.FENCED) {
+            return site;
+        }
         return context.nonJobReason(TableName.parse(site.table()).orElseGet(() -> TableName.of(site.table())))
-                .filter(reason -> site.status() == WriteSite.Status.FENCED)
                 .map(site::ofNonJobWriter)
                 .orElse(site);
     }

@@ -137,7 +137,10 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
      * ignores that.
      */
     Optional<Diagnostic> checkSpelling(List<Move> moves, Dialect dialect) {
-        return protocols.of(name()).filter(any -> !Set.of("mysql", "sqlserver").contains(dialect.id())).stream()
+        if (Set.of("mysql", "sqlserver").contains(dialect.id())) {
+            return Optional.empty();
+        }
+        return protocols.of(name()).stream()
                 .flatMap(protocol -> moves.stream()
                         .flatMap(move -> protocol
                                 .mistakes()

@@ -105,6 +105,6 @@ public final class ConfiguredTables {
                 .collect(Collectors.toSet());
         return text.replace(
                 Pattern.compile(Pattern.quote(written)),
-                match -> Optional.of(table.toString()).filter(each -> places.contains(match.start())));
+                match -> places.contains(match.start()) ? Optional.of(table.toString()) : Optional.empty());
     }
 }

@@ -92,8 +92,10 @@ public final class ClaimWrites {
      * does.
      */
     public static List<String> writtenBack(ClaimTable table, Write write) {
+        if (!requiresValue(write, table.epochColumn()) || increments(table, write)) {
+            return List.of();
+        }
         return Stream.concat(Stream.of(table.epochColumn()), table.holderColumn().stream())
-                .filter(any -> requiresValue(write, table.epochColumn()) && !increments(table, write))
                 .filter(column -> assignedValues(write, column)
                         .anyMatch(value -> value.size() == 1 && !value.get(0).isName() && !value.is(0, "NULL")))
                 .toList();

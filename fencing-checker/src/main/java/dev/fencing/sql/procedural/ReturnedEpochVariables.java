@@ -73,7 +73,9 @@ final class ReturnedEpochVariables {
             incremented = Optional.empty();
         } else if (code.is(i, "LAST_INSERT_ID") && code.is(i + 1, "(") && code.is(i + 2, ")") && i > 1) {
             boolean assigns = code.is(i - 1, "=") || code.is(i - 1, ":=");
-            lastInsertId.filter(counter -> assigns).ifPresent(counter -> tables.put(name(i - 2), counter.table()));
+            if (assigns) {
+                lastInsertId.ifPresent(counter -> tables.put(name(i - 2), counter.table()));
+            }
         }
     }
 

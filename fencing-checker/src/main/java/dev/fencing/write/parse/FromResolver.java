@@ -131,7 +131,8 @@ record FromResolver(ParseContext context, Map<String, CommonTable> ctes, int dep
             default -> List.of();
         };
         // A table function without an alias is referred to by its own name, as in json_each.value.
-        Optional<String> function = source.name().map(ObjectName::name).filter(name -> !columns.isEmpty());
+        Optional<String> function =
+                columns.isEmpty() ? Optional.empty() : source.name().map(ObjectName::name);
         return new TableReference(Optional.empty(), source.alias().or(() -> function), Optional.empty(), columns);
     }
 

@@ -71,22 +71,19 @@ public final class ForeignDeclarations {
                                 .map(ForeignDeclarations::letters)
                                 .filter(declared::contains)
                                 .isEmpty())
-                .map(found -> new Finding(
-                        Rule.UnreadInput,
-                        path,
-                        found.start(),
-                        found.end(),
-                        Optional.empty(),
-                        "This @" + found.group(1)
-                                + (KotlinFiles.isKotlin(path) ? " has no current class file" : " is not in Java")
-                                + ", so its table is neither checked nor guarded.",
-                        Optional.of(
-                                KotlinFiles.isKotlin(path)
-                                        ? KotlinFiles.howToCompile(frontEnd)
-                                        : "Declare the table on a Java class or in package-info.java too, or in fencing."
-                                                + (found.group(1).equals("FencedTable")
-                                                        ? "tables."
-                                                        : "claimTables."))));
+                .map(found -> unread(path, found, frontEnd));
+    }
+
+    private static Finding unread(String path, MatchResult found, FrontEnd frontEnd) {
+        String message = "This @" + found.group(1)
+                + (KotlinFiles.isKotlin(path) ? " has no current class file" : " is not in Java")
+                + ", so its table is neither checked nor guarded.";
+        String fix = KotlinFiles.isKotlin(path)
+                ? KotlinFiles.howToCompile(frontEnd)
+                : "Declare the table on a Java class or in package-info.java too, or in fencing."
+                        + (found.group(1).equals("FencedTable") ? "tables." : "claimTables.");
+        return new Finding(
+                Rule.UnreadInput, path, found.start(), found.end(), Optional.empty(), message, Optional.of(fix));
     }
 
     /** Returns the name in the annotation, else that in the class's {@code @Table}, else that of the class. */

@@ -120,24 +120,16 @@ final class InputAccount {
     private Map<Kind, Integer> counts(List<String> unparsedSources, Set<String> excluded) {
         Stream<SqlSource> migrations = Step.textsOf(inputs.histories());
         Stream<SqlSource> scripts = Stream.concat(inputs.scripts().stream(), inputs.undoing().stream());
+        List<String> sources =
+                inputs.sources().stream().map(file -> file.path()).toList();
+        int java = files(sources.stream().filter(path -> !KotlinFiles.isKotlin(path)), excluded);
         return Map.of(
-                Kind.MIGRATION,
-                files(migrations.map(SqlSource::path), excluded),
-                Kind.SCRIPT,
-                files(scripts.map(SqlSource::path), excluded),
-                Kind.MAPPER,
-                files(inputs.mappers().stream(), excluded),
-                Kind.JAVA,
-                files(
-                                inputs.sources().stream()
-                                        .map(file -> file.path())
-                                        .filter(path -> !KotlinFiles.isKotlin(path)),
-                                excluded)
-                        - files(unparsedSources.stream(), excluded),
-                Kind.KOTLIN,
-                files(inputs.sources().stream().map(file -> file.path()).filter(KotlinFiles::isKotlin), excluded),
-                Kind.OTHER,
-                files(inputs.lookedUp().stream().map(SqlSource::path), excluded));
+                Kind.MIGRATION, files(migrations.map(SqlSource::path), excluded),
+                Kind.SCRIPT, files(scripts.map(SqlSource::path), excluded),
+                Kind.MAPPER, files(inputs.mappers().stream(), excluded),
+                Kind.JAVA, java - files(unparsedSources.stream(), excluded),
+                Kind.KOTLIN, files(sources.stream().filter(KotlinFiles::isKotlin), excluded),
+                Kind.OTHER, files(inputs.lookedUp().stream().map(SqlSource::path), excluded));
     }
 
     private static int files(Stream<String> paths, Set<String> excluded) {

@@ -40,7 +40,7 @@ record TestResources(CheckConfig config) {
                 main.plugins());
         Inputs inputs = InputReader.read(
                 List.of(), both, config.root(), Encoding.named(config.encoding()), DialectOption.of(config.dialect()));
-        return Optional.of(inputs).filter(any -> !sets(inputs, SWITCH) || sets(inputs, OWN_CONNECTIONS));
+        return !sets(inputs, SWITCH) || sets(inputs, OWN_CONNECTIONS) ? Optional.of(inputs) : Optional.empty();
     }
 
     /** Whether a path, as reports show it, is that of a test resource. */

@@ -43,28 +43,27 @@ public final class KotlinFindings {
     }
 
     CheckResult moved(CheckResult result) {
-        return files.isEmpty()
-                ? result
-                : new CheckResult(
-                        List.copyOf(result.findings().stream()
-                                .map(this::moved)
-                                // Kotlin copies the code of inline functions, default arguments and finally blocks.
-                                .collect(Collectors.toMap(
-                                        each -> each, each -> each, KotlinFindings::merged, LinkedHashMap::new))
-                                .values()),
-                        result.sites().stream()
-                                .map(site -> new WriteSite(
-                                        site.table(),
-                                        site.kind(),
-                                        site.path(),
-                                        start(site.path(), site.start()),
-                                        site.status(),
-                                        site.note(),
-                                        site.indirection(),
-                                        site.passesGuards(),
-                                        site.cover(),
-                                        site.effect()))
-                                .toList());
+        if (files.isEmpty()) {
+            return result;
+        }
+        // Kotlin copies the code of inline functions, default arguments and finally blocks.
+        Map<Finding, Finding> findings = result.findings().stream()
+                .map(this::moved)
+                .collect(Collectors.toMap(each -> each, each -> each, KotlinFindings::merged, LinkedHashMap::new));
+        List<WriteSite> sites = result.sites().stream()
+                .map(site -> new WriteSite(
+                        site.table(),
+                        site.kind(),
+                        site.path(),
+                        start(site.path(), site.start()),
+                        site.status(),
+                        site.note(),
+                        site.indirection(),
+                        site.passesGuards(),
+                        site.cover(),
+                        site.effect()))
+                .toList();
+        return new CheckResult(List.copyOf(findings.values()), sites);
     }
 
     EntryPoint moved(EntryPoint entry) {
@@ -96,25 +95,25 @@ public final class KotlinFindings {
     }
 
     private CallPaths moved(CallPaths paths) {
-        return new CallPaths(
-                paths.entries().stream()
-                        .map(each -> new CallPaths.Entry(
-                                each.origin(),
-                                each.table(),
-                                moved(each.calls()),
-                                moved(each.others()),
-                                each.jobs(),
-                                each.uncalled()))
-                        .toList(),
-                paths.writes().stream()
-                        .map(each -> new CallPaths.Write(
-                                each.table(),
-                                moved(each.write()),
-                                each.sql(),
-                                moved(each.calls()),
-                                moved(each.others()),
-                                each.indirection()))
-                        .toList());
+        List<CallPaths.Entry> entries = paths.entries().stream()
+                .map(each -> new CallPaths.Entry(
+                        each.origin(),
+                        each.table(),
+                        moved(each.calls()),
+                        moved(each.others()),
+                        each.jobs(),
+                        each.uncalled()))
+                .toList();
+        List<CallPaths.Write> writes = paths.writes().stream()
+                .map(each -> new CallPaths.Write(
+                        each.table(),
+                        moved(each.write()),
+                        each.sql(),
+                        moved(each.calls()),
+                        moved(each.others()),
+                        each.indirection()))
+                .toList();
+        return new CallPaths(entries, writes);
     }
 
     private List<Place> moved(List<Place> places) {

@@ -9,6 +9,7 @@ import dev.fencing.rule.result.Results;
 import dev.fencing.sql.Chars;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,18 +51,14 @@ final class TemplateStatements {
     private static boolean hasTemplate(Finding finding, Map<String, Chars> texts) {
         Chars source = texts.get(finding.path());
         Chars group = texts.get(group(finding, texts));
-        return source != null
-                && group != null
-                && BARE_ANNOTATION
-                        .matcher(source)
-                        .region(finding.start(), finding.end())
-                        .matches()
-                && METHOD.matcher(source)
-                        .region(finding.end(), source.length())
-                        .results()
-                        .findFirst()
-                        .map(method -> method.group(1))
-                        .filter(method -> TemplateGroup.definesWrite(group, method))
-                        .isPresent();
+        if (source == null || group == null) {
+            return false;
+        }
+        Matcher annotation = BARE_ANNOTATION.matcher(source).region(finding.start(), finding.end());
+        if (!annotation.matches()) {
+            return false;
+        }
+        Matcher method = METHOD.matcher(source).region(finding.end(), source.length());
+        return method.find() && method.group(1) != null && TemplateGroup.definesWrite(group, method.group(1));
     }
 }

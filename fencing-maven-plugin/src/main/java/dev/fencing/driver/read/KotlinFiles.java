@@ -75,18 +75,13 @@ public record KotlinFiles(
             return new KotlinFiles(inputs, Map.of(), List.of(), List.of());
         }
         // One finding is enough for all of them. A run that is given no class folder has only the module's warning.
-        uncompiled.stream()
-                .findFirst()
-                .filter(any -> !config.project().classes().isEmpty())
-                .ifPresent(path -> unread.put(
-                        path,
-                        part(
-                                inputs,
-                                path,
-                                "The classes of this file"
-                                        + (uncompiled.size() > 1 ? " and of " + (uncompiled.size() - 1) + " more" : "")
-                                        + " are missing or older than the source, so only SQL strings are checked.",
-                                howToCompile(config.frontEnd()))));
+        if (!uncompiled.isEmpty() && !config.project().classes().isEmpty()) {
+            String path = uncompiled.get(0);
+            String reason = "The classes of this file"
+                    + (uncompiled.size() > 1 ? " and of " + (uncompiled.size() - 1) + " more" : "")
+                    + " are missing or older than the source, so only SQL strings are checked.";
+            unread.put(path, part(inputs, path, reason, howToCompile(config.frontEnd())));
+        }
         List<UnreadPart> parts = Stream.concat(
                         inputs.unread().stream()
                                 .filter(part -> part.start() > 0
@@ -111,19 +106,12 @@ public record KotlinFiles(
 
     /** Keeps the range and the comments of what the reader has recorded for the file, so that allowances apply. */
     private static UnreadPart part(Inputs inputs, String path, String reason, String remedy) {
+        UnreadPart.Kind kind = UnreadPart.Kind.EXECUTED;
         return inputs.unread().stream()
                 .filter(each -> each.path().equals(path) && each.start() == 0)
                 .findFirst()
-                .map(each -> new UnreadPart(
-                        UnreadPart.Kind.EXECUTED,
-                        path,
-                        each.start(),
-                        each.end(),
-                        each.content(),
-                        each.comments(),
-                        reason,
-                        remedy))
-                .orElseGet(() -> new UnreadPart(
-                        UnreadPart.Kind.EXECUTED, path, 0, 0, "", LineComments.header(Chars.of("")), reason, remedy));
+                .map(each -> new UnreadPart(kind, path, 0, each.end(), each.content(), each.comments(), reason, remedy))
+                .orElseGet(
+                        () -> new UnreadPart(kind, path, 0, 0, "", LineComments.header(Chars.of("")), reason, remedy));
     }
 }

@@ -80,7 +80,7 @@ public final class InitScripts {
                 .distinct()
                 .map(mark -> text.replace(
                         Pattern.compile("(?s)(" + Pattern.quote(mark) + ")|" + SKIPPED),
-                        token -> Optional.of(";").filter(any -> token.group(1) != null && !mark.equals(";"))))
+                        token -> token.group(1) != null && !mark.equals(";") ? Optional.of(";") : Optional.empty()))
                 .toList();
         return texts.isEmpty() ? List.of(text) : texts;
     }

@@ -212,26 +212,28 @@ public final class FlywayReader {
                 .flatMap(file -> name(config, file))
                 .filter(name -> name.kind() == FlywayName.Kind.REPEATABLE)
                 .isPresent();
+        List<SqlSource> texts = java.map(this::tableDefinitions)
+                .orElseGet(() ->
+                        run.file().map(file -> source(config, file)).stream().toList());
+        List<SqlSource> undoing = run.undoing().stream()
+                .filter(file -> !isJava(file))
+                .map(file -> source(config, file))
+                .toList();
+        Migration.Timing ofVersioned = config.outOfOrder() ? Migration.Timing.OUT_OF_ORDER : Migration.Timing.IN_ORDER;
+        boolean inTransaction = run.file()
+                .map(file -> scriptSettings(file).get("executeInTransaction"))
+                .or(() -> config.settings().value("executeInTransaction"))
+                .filter("false"::equalsIgnoreCase)
+                .isEmpty();
         return new Step(
                 run.file().map(TextFile::name).orElse("undo"),
-                java.map(this::tableDefinitions)
-                        .orElseGet(() -> run.file().map(file -> source(config, file)).stream()
-                                .toList()),
-                run.undoing().stream()
-                        .filter(file -> !isJava(file))
-                        .map(file -> source(config, file))
-                        .toList(),
-                repeatable
-                        ? Migration.Timing.REPEATED
-                        : config.outOfOrder() ? Migration.Timing.OUT_OF_ORDER : Migration.Timing.IN_ORDER,
+                texts,
+                undoing,
+                repeatable ? Migration.Timing.REPEATED : ofVersioned,
                 java.map(TextFile::path).stream().toList(),
                 run.file().flatMap(file -> FlywayLayout.database(file.folder())),
-                run.file()
-                        .map(file -> scriptSettings(file).get("executeInTransaction"))
-                        .or(() -> config.settings().value("executeInTransaction"))
-                        .filter("false"::equalsIgnoreCase)
-                        .isEmpty(),
-                Optional.of(REPEATABLE_RUNS_LAST).filter(any -> repeatable));
+                inTransaction,
+                repeatable ? Optional.of(REPEATABLE_RUNS_LAST) : Optional.empty());
     }
 
     /**

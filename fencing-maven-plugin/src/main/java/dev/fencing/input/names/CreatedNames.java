@@ -208,7 +208,7 @@ final class CreatedNames {
                 .or(() -> currentSchema)
                 .filter(each -> !each.text().equals(FLYWAY_DEFAULT))
                 // Liquibase puts its default schema into the SQL that it generates, but not into SQL that it is given.
-                .or(() -> toolSchema.filter(any -> generated))
+                .or(() -> generated ? toolSchema : Optional.empty())
                 // On H2, Liquibase turns the name of a schema into upper case, even if it quotes it.
                 .map(each -> generated && dialect.equals("h2")
                         ? new Identifier(each.text().toUpperCase(Locale.ROOT), each.quoted())

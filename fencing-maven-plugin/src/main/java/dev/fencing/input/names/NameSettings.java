@@ -147,8 +147,7 @@ public record NameSettings(
                         set.stream()
                                 .sorted(Comparator.comparing(Value::ofProfile))
                                 .map(value -> value.text().toLowerCase(Locale.ROOT)),
-                        Stream.of("")
-                                .filter(none -> !set.isEmpty() && set.stream().allMatch(Value::ofProfile)))
+                        !set.isEmpty() && set.stream().allMatch(Value::ofProfile) ? Stream.of("") : Stream.empty())
                 .distinct()
                 .toList();
     }

@@ -127,16 +127,15 @@ public record RealNames(NameSettings settings, Declarations declarations) {
         return created.stream()
                 .filter(table -> table.schema().isEmpty()
                         && (mayBeDefault || table.name().hasPlaceholder()))
-                .map(table ->
-                        declared.schema().isPresent() && table.name().schema().isEmpty()
-                                ? new Created(
-                                        new RealName(
-                                                table.name().dialect(),
-                                                Optional.of(schema),
-                                                table.name().table(),
-                                                Optional.empty()),
-                                        table.path())
-                                : table)
+                .map(table -> {
+                    RealName name = table.name();
+                    if (declared.schema().isEmpty() || name.schema().isPresent()) {
+                        return table;
+                    }
+                    RealName qualified =
+                            new RealName(name.dialect(), Optional.of(schema), name.table(), Optional.empty());
+                    return new Created(qualified, table.path());
+                })
                 .toList();
     }
 

@@ -100,12 +100,13 @@ public final class AssumptionCheck {
                 .problem(today)
                 .map(why ->
                         new Problem(Rule.InvalidAllowance, assumption.at(), Optional.empty(), why, Optional.empty()))
-                .or(() -> Optional.of(new Problem(
+                .or(() -> unused.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new Problem(
                                 Rule.UnusedAllowance,
                                 assumption.at(),
                                 "Unused assumption: this code does not need " + String.join(" or ", unused) + ".",
-                                "Remove what is not needed."))
-                        .filter(any -> !unused.isEmpty()));
+                                "Remove what is not needed.")));
     }
 
     private WriteSite marked(WriteSite site) {

@@ -340,8 +340,10 @@ final class ClaimSteps {
     /** Identifies a parameter of a statement in an annotation by the method parameter that is bound to it. */
     private static Optional<BoundValue> parameter(
             MethodState body, Callee callee, SqlUse use, String name, int ordinal) {
+        if (name.contains(".")) {
+            return Optional.empty();
+        }
         return use.bound(name, ordinal, new Placeholders(callee.parameters()))
-                .filter(any -> !name.contains("."))
                 .flatMap(bound -> parameters(body, callee).stream()
                         .filter(each -> each.span().equals(bound.at()))
                         .findFirst())

@@ -147,23 +147,16 @@ record DroppedAnswers(
                 (statements, text, context) -> List.of(statements.endsSeenClaim(text, context));
         ClaimSteps.Search<Boolean> passed =
                 (statements, text, context) -> List.of(statements.endsPassedClaim(text, context));
-        return Stream.concat(
-                        body.executedBy(call).stream()
-                                .filter(each -> each.outcome() == Operation.Outcome.COUNT)
-                                .flatMap(each -> steps.in(
-                                        each.use(), ClaimContext.of(body, each.use(), WriteContext.NONE), seen)),
-                        ClaimSteps.callee(body, call).stream()
-                                .flatMap(callee -> declared.uses(callee).stream()
-                                        .flatMap(use -> steps.in(
-                                                use,
-                                                ClaimSteps.contextOf(body, callee, use),
-                                                callee.answers()
-                                                                || body.types()
-                                                                        .syntax()
-                                                                        .isUsed(call)
-                                                        ? passed
-                                                        : seen))))
-                .anyMatch(reaps -> reaps);
+        Stream<Boolean> own = body.executedBy(call).stream()
+                .filter(each -> each.outcome() == Operation.Outcome.COUNT)
+                .flatMap(each -> steps.in(each.use(), ClaimContext.of(body, each.use(), WriteContext.NONE), seen));
+        Stream<Boolean> ofCallee = ClaimSteps.callee(body, call).stream()
+                .flatMap(callee -> declared.uses(callee).stream()
+                        .flatMap(use -> steps.in(
+                                use,
+                                ClaimSteps.contextOf(body, callee, use),
+                                callee.answers() || body.types().syntax().isUsed(call) ? passed : seen)));
+        return Stream.concat(own, ofCallee).anyMatch(reaps -> reaps);
     }
 
     private boolean isIgnored(Expression call) {

@@ -90,11 +90,10 @@ final class FetchedClaims {
     private void add(Mention use, String field, boolean isPresented) {
         BodySyntax syntax = BodyTypes.in(module, use.member()).syntax();
         // The key belongs to the fetch.
-        Expression whole = syntax.parent(use.at())
-                .filter(any -> !(use.at() instanceof Expression.Call call
-                                && !call.arguments().isEmpty())
-                        && syntax.consumer(use.at()).isEmpty())
-                .orElse(use.at());
+        boolean isWhole =
+                (use.at() instanceof Expression.Call call && !call.arguments().isEmpty())
+                        || syntax.consumer(use.at()).isPresent();
+        Expression whole = isWhole ? use.at() : syntax.parent(use.at()).orElse(use.at());
         Fetch fetch = new Fetch(whole.span(), field, isPresented);
         if (use.member().hasBody()
                 && fetches.computeIfAbsent(use.member(), any -> new LinkedHashSet<>())

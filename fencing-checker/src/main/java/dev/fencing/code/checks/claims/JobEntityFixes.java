@@ -192,15 +192,16 @@ final class JobEntityFixes {
     /** Returns the step that the next check would ask for, once the job is locked. */
     private Optional<String> besidesLock() {
         if (write.claims()) {
-            return Optional.of(newEpoch()).filter(any -> !write.changesEpoch());
+            return write.changesEpoch() ? Optional.empty() : Optional.of(newEpoch());
         } else if (facts.isOfOperator(member)) {
             return annotation();
         } else if (!write.sweeps()) {
             return comparison().filter(any -> !facts.isOfReaper(member));
         } else if (table.hasStatus() && !write.assigns(table.statusColumn())) {
-            return Optional.of("If it only renews the leases of this process, also "
+            return write.assigns(table.leaseColumn())
+                    ? Optional.of("If it only renews the leases of this process, also "
                             + ClaimMessages.allowance(table, Wording.PLAIN).text(PathMessages.language(member)))
-                    .filter(any -> write.assigns(table.leaseColumn()));
+                    : Optional.empty();
         }
         return Optional.of("If it also ends jobs whose lease still runs, " + ending()
                         + ", and annotate this method with " + nonJobWriter() + "."
@@ -266,9 +267,11 @@ final class JobEntityFixes {
     }
 
     private Optional<String> enqueuing() {
+        if (!write.savesNewObject()) {
+            return Optional.empty();
+        }
         return Optional.of("Enqueue the job with EntityManager.persist or an INSERT, because " + write.kind()
-                        + " overwrites a job that has the same key.")
-                .filter(any -> write.savesNewObject());
+                + " overwrites a job that has the same key.");
     }
 
     private String query() {
@@ -312,7 +315,7 @@ final class JobEntityFixes {
         return found.depending(Causality.of(found)
                 .breaking(CausalLinks.about(
                         Causality.Kind.CHANGES,
-                        Stream.of(member).filter(any -> write.kind().equals(JobEntityWrite.DIRTY_CHECK)))));
+                        write.kind().equals(JobEntityWrite.DIRTY_CHECK) ? Stream.of(member) : Stream.empty())));
     }
 
     private String subject() {

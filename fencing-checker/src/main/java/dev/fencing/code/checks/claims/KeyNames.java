@@ -221,7 +221,7 @@ record KeyNames(MethodState body) {
             if (QueryResults.bindsEach(call.name()) && call.arguments().size() == 4) {
                 return Optional.of(call.arguments().get(1));
             }
-            return call.receiver().filter(any -> Callbacks.flow(call.name()) != Callbacks.Flow.UNKNOWN);
+            return Callbacks.flow(call.name()) != Callbacks.Flow.UNKNOWN ? call.receiver() : Optional.empty();
         });
     }
 

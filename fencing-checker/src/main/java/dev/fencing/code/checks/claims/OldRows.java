@@ -179,10 +179,10 @@ final class OldRows {
     }
 
     private static boolean storesEpoch(ProgramIndex module, TypedBody body, Expression code) {
+        boolean maySet =
+                code instanceof Expression.Call setter && setter.arguments().size() == 1;
         return Trees.changedBy(code)
-                .or(() -> Optional.of(code)
-                        .filter(any -> code instanceof Expression.Call setter
-                                && setter.arguments().size() == 1))
+                .or(() -> maySet ? Optional.of(code) : Optional.empty())
                 .flatMap(body::field)
                 .filter(field -> isEpoch(module, field))
                 .isPresent();

@@ -58,7 +58,9 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
                     errors.add(fixes.of(each, statement.hint()));
                 }
             }
-            result.sites().stream().filter(any -> errors.isEmpty()).forEach(findings::add);
+            if (errors.isEmpty()) {
+                result.sites().forEach(findings::add);
+            }
         }
         return errors.stream().findFirst();
     }

@@ -122,8 +122,9 @@ final class UnmarkedEpochs {
                                 .flatMap(each -> each.parameters().stream())
                                 .anyMatch(
                                         each -> each.name().equals(field.field().name())));
-        kind.filter(any -> isCarrier)
-                .ifPresent(each -> places.add(each + field.field().name() + " of " + Names.simple(owner)));
+        if (isCarrier) {
+            kind.ifPresent(each -> places.add(each + field.field().name() + " of " + Names.simple(owner)));
+        }
     }
 
     private boolean holdsEpoch(String type) {

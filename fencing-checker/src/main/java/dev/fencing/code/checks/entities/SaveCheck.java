@@ -15,6 +15,7 @@ import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.paths.OpenType;
+import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.paths.WrittenObjects;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -146,20 +147,15 @@ public final class SaveCheck {
                 }
             });
         }
-        reached.forEach((table, how) -> recorder.record(
-                at,
-                use.at(),
-                writes.reach(at, table)
-                        .of(Optional.ofNullable(parents.get(table))
-                                .filter(any -> known.isEmpty())
-                                .map(each -> objects.saved(at.member(), at.at(), each))),
-                new Wording(
-                        method,
-                        use.effect().orElseThrow(),
-                        Rule.IndirectWrite,
-                        known.isPresent() ? "This call also writes" : "This call may also write",
-                        Optional.of(how)),
-                Optional.empty()));
+        String subject = known.isPresent() ? "This call also writes" : "This call may also write";
+        reached.forEach((table, how) -> {
+            Reach reach = writes.reach(at, table)
+                    .of(Optional.ofNullable(known.isEmpty() ? parents.get(table) : null)
+                            .map(each -> objects.saved(at.member(), at.at(), each)));
+            Wording wording =
+                    new Wording(method, use.effect().orElseThrow(), Rule.IndirectWrite, subject, Optional.of(how));
+            recorder.record(at, use.at(), reach, wording, Optional.empty());
+        });
     }
 
     private void recordCascades(SqlUse use, Mention at, boolean known, boolean deferred) {

@@ -59,10 +59,8 @@ public record StatementParameters(
             return;
         }
         Optional<String> spread = name(parameter, SqlAnnotations::spreads);
-        String prefix = spread.filter(written -> !written.isEmpty())
-                .or(() -> Optional.of(name).filter(any -> spread.isEmpty()))
-                .map(written -> written + ".")
-                .orElse("");
+        String prefix =
+                spread.map(written -> written.isEmpty() ? "" : written + ".").orElse(name + ".");
         use.bindOthers(asked -> asked.startsWith(prefix)
                 ? property(parameter, type, asked.substring(prefix.length()))
                 : Optional.empty());

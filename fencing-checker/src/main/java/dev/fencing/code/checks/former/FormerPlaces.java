@@ -82,20 +82,17 @@ public record FormerPlaces(ProgramIndex module) {
      * @param jobs gives the paths from the jobs that run the finding's code, for a table
      */
     public static Finding withJobs(Finding finding, Function<String, List<CallPaths.Entry>> jobs) {
-        return finding.indirection()
-                .filter(Indirection::isFormer)
-                .map(former -> new Indirection(
-                        former.role(),
-                        former.setUps().stream()
-                                .map(CallPaths.Write::table)
-                                .distinct()
-                                .flatMap(table -> jobs.apply(table).stream())
-                                .flatMap(path -> path.jobs().stream())
-                                .map(CallPaths.Job::name)
-                                .collect(Collectors.toSet()),
-                        "",
-                        former.setUps()))
-                .map(former -> finding.through(Optional.of(former)))
-                .orElse(finding);
+        Indirection former = finding.indirection().orElse(null);
+        if (former == null || !former.isFormer()) {
+            return finding;
+        }
+        Set<String> names = former.setUps().stream()
+                .map(CallPaths.Write::table)
+                .distinct()
+                .flatMap(table -> jobs.apply(table).stream())
+                .flatMap(path -> path.jobs().stream())
+                .map(CallPaths.Job::name)
+                .collect(Collectors.toSet());
+        return finding.through(Optional.of(new Indirection(former.role(), names, "", former.setUps())));
     }
 }

@@ -14,9 +14,11 @@ import dev.fencing.code.summary.Demand;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Rule;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Reports a Kotlin function of which only the calls are known, if those can reach a protected table. */
 public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
@@ -51,6 +53,10 @@ public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
 
     /** The paths do not show unknown SQL, nor the writes that an epoch fences. */
     private boolean mayRunSql(TypedBody body) {
+        Predicate<Callee> runsSql = callee -> callee.isFencedWrite()
+                || callee.answers()
+                || callee.signals()
+                || !callee.texts().isEmpty();
         return graph.methodAnnotations(body.member()).anyMatch(Set.of("FencedWrite", "ClaimStatement")::contains)
                 || body.syntax()
                         .nodes(Expression.Text.class)
@@ -62,10 +68,7 @@ public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
                                 || body.types()
                                         .callees()
                                         .of(call)
-                                        .filter(callee -> callee.isFencedWrite()
-                                                || callee.answers()
-                                                || callee.signals()
-                                                || !callee.texts().isEmpty())
+                                        .filter(runsSql)
                                         .isPresent());
     }
 }

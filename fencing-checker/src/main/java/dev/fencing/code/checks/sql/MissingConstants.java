@@ -43,10 +43,12 @@ public final class MissingConstants {
             return Optional.of(finding);
         }
         int first = firstUses.computeIfAbsent(name.group(1), key -> finding.start());
+        if (first != finding.start()) {
+            return Optional.empty();
+        }
         return Optional.of(finding.saying(
-                        "The value of " + name.group(1) + " is unknown, so the statements that start with it may write"
-                                + " a fenced table.",
-                        "Put its library on the class path of the check."))
-                .filter(any -> first == finding.start());
+                "The value of " + name.group(1) + " is unknown, so the statements that start with it may write"
+                        + " a fenced table.",
+                "Put its library on the class path of the check."));
     }
 }

@@ -67,9 +67,10 @@ public final class CallStack {
 
     /** Returns why one more call of a method is not followed. A helper may be nested in its own callback. */
     public Optional<Gap> limitFor(Member member) {
-        return active.size() > MAX_DEPTH
-                ? Optional.of(TOO_DEEP)
-                : Optional.of(Gap.UNFOLLOWED).filter(any -> Collections.frequency(active, member) > 1);
+        if (active.size() > MAX_DEPTH) {
+            return Optional.of(TOO_DEEP);
+        }
+        return Collections.frequency(active, member) > 1 ? Optional.of(Gap.UNFOLLOWED) : Optional.empty();
     }
 
     /** Numbers a place in the code, separately for each chain of calls that leads there. */

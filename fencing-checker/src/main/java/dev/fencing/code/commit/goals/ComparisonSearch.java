@@ -180,7 +180,9 @@ final class ComparisonSearch
         Optional<Integer> operand = origin.flatMap(keys::positionOf);
         boolean isKnown = epoch.epoch()
                 && (operand.isPresent() || origin.filter(claimed::contains).isPresent());
-        operand.filter(any -> isKnown).ifPresent(operands::add);
+        if (isKnown) {
+            operand.ifPresent(operands::add);
+        }
         epoch.identity().ifPresent(each -> read.addAll(each.path()));
         return comparisons.merge(comparison, isKnown, Boolean::logicalAnd);
     }

@@ -96,7 +96,7 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
         LockedRow row = change.row();
         RowMapping mapping = change.source().mapping();
         boolean claims = change.role() == RowStatement.Role.CLAIM;
-        return row.stale()
+        Optional<Gap> ofEpoch = row.stale()
                 .or(() -> row.all(LockedRow.WrongEpoch.class)
                         .map(LockedRow.WrongEpoch::why)
                         .min(Comparator.comparing(Gap::problem)))
@@ -104,12 +104,13 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
                         .flatMap(each -> mapping.isEpoch(each)
                                 ? Stream.of(RowGaps.unseen(each))
                                 : mapping.refusal(each).stream())
-                        .findFirst())
-                .or(() -> Optional.of(RowGaps.UNKNOWN_STATUS)
-                        .filter(any -> claims
-                                && row.has(LockedRow.Flag.STATUS_USED_OTHERWISE)
-                                && row.status().isEmpty()))
-                .or(() -> Optional.ofNullable(ofClaim).filter(any -> claims));
+                        .findFirst());
+        if (ofEpoch.isPresent() || !claims) {
+            return ofEpoch;
+        }
+        return row.has(LockedRow.Flag.STATUS_USED_OTHERWISE) && row.status().isEmpty()
+                ? Optional.of(RowGaps.UNKNOWN_STATUS)
+                : Optional.ofNullable(ofClaim);
     }
 
     /** Returns the attributes that may get any value, because the run has not seen all that changes them. */

@@ -70,8 +70,10 @@ final class HeldLockProof implements SiteGoal {
 
     @Override
     public Set<Site> sitesAt(Span root, TypedBody body, Optional<Expression> code) {
-        return code.filter(any -> body.member().equals(member))
-                .flatMap(call -> Optional.ofNullable(roles.get(call.span()))
+        if (!body.member().equals(member)) {
+            return Set.of();
+        }
+        return code.flatMap(call -> Optional.ofNullable(roles.get(call.span()))
                         .map(role -> Set.of(new Site(root, member, call.span(), role, false))))
                 .orElse(Set.of());
     }

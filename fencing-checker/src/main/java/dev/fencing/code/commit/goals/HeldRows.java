@@ -228,7 +228,7 @@ public final class HeldRows {
             Optional<Gap> gap = proof.flatMap(each -> sites.stream()
                     .flatMap(site -> each.gapAt(site).stream())
                     .findFirst()
-                    .or(() -> Optional.of(Gap.otherKey(next)).filter(any -> !arePassed(next, each.pairings))));
+                    .or(() -> arePassed(next, each.pairings) ? Optional.empty() : Optional.of(Gap.otherKey(next))));
             if (proof.isPresent() && gap.isEmpty()) {
                 all.add(proof.get());
                 continue;
@@ -244,8 +244,9 @@ public final class HeldRows {
                 site -> model.assumptions().settle(Rule.UnfencedAcknowledgement, member, site, proof.doubts)));
         return new Outcome<>(
                 all,
-                Optional.of(gaps.getOrDefault(true, gaps.getOrDefault(false, Gap.NO_CHECK)))
-                        .filter(any -> all.isEmpty()));
+                all.isEmpty()
+                        ? Optional.of(gaps.getOrDefault(true, gaps.getOrDefault(false, Gap.NO_CHECK)))
+                        : Optional.empty());
     }
 
     /** Whether the proof can be left to the callers of a method, because nothing else runs it. */

@@ -76,7 +76,9 @@ final class StatementProof extends RowProof {
                     .min(Comparator.naturalOrder())
                     .orElse(RowLock.NONE);
             lock = Collections.min(List.of(lock, weakest));
-            call.sites().stream().filter(any -> weakest == RowLock.NONE).forEach(site -> fail(site, Gap.NO_CHECK));
+            if (weakest == RowLock.NONE) {
+                call.sites().forEach(site -> fail(site, Gap.NO_CHECK));
+            }
         } else if (needsRow) {
             // A helper executes the SQL that it is given, and its bindings are not followed.
             call.frame().call().sites().forEach(site -> fail(site, Gap.UNFOLLOWED));

@@ -10,6 +10,8 @@ import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Follows the calls of which the user assumes that they pass a proxy, or run their listeners in the open transaction.
@@ -65,27 +67,18 @@ record AssumedCalls(Interpreter run) {
     List<State.Result> listeners(Invocation event, State entry) {
         List<Member> all = FrameworkCalls.of(run.model.graph()).inPlace(event.body(), event.call());
         run.failures.ofLibrary(event, entry, entry);
+        Function<State, Stream<State>> afterOne = state -> all.stream()
+                .flatMap(each -> listener(event, each, state).stream())
+                .map(State.Result::state);
         return run
-                .repeat(
-                        List.of(entry),
-                        head -> head.stream()
-                                .flatMap(state -> all.stream()
-                                        .flatMap(each -> run
-                                                .boundaries
-                                                .enter(
-                                                        event.frame(),
-                                                        each,
-                                                        event.span(),
-                                                        Passage.ALWAYS,
-                                                        Tracked.INPUT,
-                                                        state,
-                                                        (inner, self, start) ->
-                                                                run.calls.body(event.in(inner, self), each, start))
-                                                .stream()))
-                                .map(State.Result::state)
-                                .toList())
+                .repeat(List.of(entry), head -> head.stream().flatMap(afterOne).toList())
                 .stream()
                 .map(state -> state.giving(Tracked.UNKNOWN))
                 .toList();
+    }
+
+    private List<State.Result> listener(Invocation event, Member method, State state) {
+        Boundaries.Code code = (inner, self, start) -> run.calls.body(event.in(inner, self), method, start);
+        return run.boundaries.enter(event.frame(), method, event.span(), Passage.ALWAYS, Tracked.INPUT, state, code);
     }
 }

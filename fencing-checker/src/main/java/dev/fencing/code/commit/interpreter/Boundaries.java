@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Runs code in the transactions of Spring, jOOQ and Jdbi, and behind the other advice of a proxy.
@@ -236,10 +237,9 @@ record Boundaries(Interpreter run) {
                         : scope.on(connection, propagation == Propagation.NESTED ? ConnectionId.UNKNOWN : connection));
         boolean followsCommit = joins && run.model.spring().afterCommit().covers(frame.member(), at);
         boolean isSeparate = !joins && entry.on(scope.thread()).isPresent();
-        Set<ClaimId> outer = entry.on(scope.thread())
-                .filter(any -> propagation == Propagation.NESTED)
-                .map(Transaction::held)
-                .orElse(Set.of());
+        Set<ClaimId> outer = propagation == Propagation.NESTED
+                ? entry.on(scope.thread()).map(Transaction::held).orElse(Set.of())
+                : Set.of();
         Function<State, Optional<State>> keepsLocks =
                 state -> run.connections.backTo(outer, scope.thread(), new Position(frame.member(), at), state);
         Transaction begun =
@@ -290,21 +290,13 @@ record Boundaries(Interpreter run) {
         State start = run.ends
                 .mayCommit(keepsHandle ? entry : entry.disconnect(connection), outer)
                 .with(connection, Optional.of(Transaction.begin(false)));
-        return around(
-                frame,
-                start,
-                Tracked.on(connection),
-                code,
-                (state, thrown) -> run.ends.mayCommit(
-                        thrown.isPresent() && rollsBack
-                                ? state.rolledBack(connection)
-                                : run.ends.commit(
-                                        state,
-                                        connection,
-                                        () -> thrown.isPresent()
-                                                ? Gap.nested(name)
-                                                : Gap.returns(name, state.position())),
-                        outer));
+        return around(frame, start, Tracked.on(connection), code, (state, thrown) -> {
+            if (thrown.isPresent() && rollsBack) {
+                return run.ends.mayCommit(state.rolledBack(connection), outer);
+            }
+            Supplier<Gap> why = () -> thrown.isPresent() ? Gap.nested(name) : Gap.returns(name, state.position());
+            return run.ends.mayCommit(run.ends.commit(state, connection, why), outer);
+        });
     }
 
     /** Runs code, and then its end on each path, with the exception of that path. */

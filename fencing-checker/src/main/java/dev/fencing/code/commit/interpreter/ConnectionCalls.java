@@ -102,7 +102,7 @@ record ConnectionCalls(Interpreter run) {
                 + ") in " + call.frame().name());
         // The transaction of an entity manager, say, is not that of the connection from which it was taken.
         boolean isKnown = !connection.isNone() && StatementApis.keepsConnection(call.owner());
-        Optional<Transaction> open = state.on(connection).filter(any -> isKnown);
+        Optional<Transaction> open = isKnown ? state.on(connection) : Optional.empty();
         if (isKnown
                 && (call.name().equals("begin")
                         || (call.name().equals("setAutoCommit") && argument.equals(Constant.FALSE)))) {

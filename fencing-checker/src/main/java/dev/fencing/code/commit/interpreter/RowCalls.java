@@ -44,8 +44,7 @@ record RowCalls(Interpreter run) {
         if (!run.followsRows) {
             return Optional.empty();
         }
-        Optional<KnownField> field =
-                call.body().field(call.call()).filter(any -> call.arguments().size() == 1);
+        Optional<KnownField> field = call.arguments().size() == 1 ? call.body().field(call.call()) : Optional.empty();
         if (field.isPresent()) {
             return Optional.of(set(call, field.get(), state));
         } else if (call.operands().stream().noneMatch(each -> each.object() instanceof RowValue)) {
@@ -64,24 +63,20 @@ record RowCalls(Interpreter run) {
         // Only a generated method gets here, so its name says what it does. Lombok's withStatus makes a copy.
         boolean isSetter = call.name().startsWith("set")
                 || call.name().equals(field.field().name());
-        return run.libraries.unknown(call, state).stream()
-                .flatMap(result -> !isSetter
-                        ? Stream.of(result)
-                        : run
+        List<State.Result> results = run.libraries.unknown(call, state);
+        if (!isSetter) {
+            return List.copyOf(results);
+        }
+        Tracked row = call.receiver();
+        Tracked value = call.arguments().get(0);
+        return results.stream()
+                .flatMap(result ->
+                        run
                                 .tracker
                                 .changes()
-                                .store(
-                                        call.frame(),
-                                        call.call(),
-                                        field,
-                                        call.receiver(),
-                                        call.arguments().get(0),
-                                        result.state())
+                                .store(call.frame(), call.call(), field, row, value, result.state())
                                 .stream()
-                                .map(each -> each.giving(
-                                        call.receiver().object() instanceof RowValue
-                                                ? call.receiver()
-                                                : result.value())))
+                                .map(each -> each.giving(row.object() instanceof RowValue ? row : result.value())))
                 .toList();
     }
 

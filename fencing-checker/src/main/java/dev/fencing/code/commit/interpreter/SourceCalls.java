@@ -50,7 +50,7 @@ record SourceCalls(Interpreter run) {
         boolean isStatic = call.name().equals(BodySyntax.CONSTRUCTOR)
                 || frame.body().types().isStatic(call);
         List<Expression> operands = Stream.concat(
-                        call.receiver().filter(any -> !isStatic).stream(), call.arguments().stream())
+                        isStatic ? Stream.empty() : call.receiver().stream(), call.arguments().stream())
                 .toList();
         List<State.Result> results = new ArrayList<>();
         for (State state : run.expressions.operands(frame, operands, entry)) {

@@ -168,9 +168,8 @@ public final class Buffers {
     /** Follows a chain such as {@code lines.get().add(line)} outwards. */
     private boolean isChanged(TypedBody body, Expression object) {
         BodySyntax syntax = body.syntax();
-        for (Optional<Expression> step = syntax.parent(object)
-                        .filter(any -> syntax.consumer(object).isEmpty());
-                step.isPresent(); ) {
+        Optional<Expression> step = syntax.consumer(object).isEmpty() ? syntax.parent(object) : Optional.empty();
+        while (step.isPresent()) {
             Expression each = step.get();
             String method = Trees.methodOf(each);
             List<Member> bodies = each instanceof Expression.Call call ? body.targetsWithBody(call) : List.of();
@@ -184,7 +183,7 @@ public final class Buffers {
                             || mayStoreJob(body, syntax.change(each).orElse(each)))) {
                 return true;
             }
-            step = syntax.parent(each).filter(any -> syntax.consumer(each).isEmpty());
+            step = syntax.consumer(each).isEmpty() ? syntax.parent(each) : Optional.empty();
         }
         return false;
     }

@@ -12,15 +12,6 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
-import dev.fencing.javac.FencedResultIgnored;
-import dev.fencing.javac.UnfencedAcknowledgement;
-import dev.fencing.javac.UnfencedClaim;
-import dev.fencing.javac.UnfencedInsert;
-import dev.fencing.javac.UnfencedWrite;
-import dev.fencing.javac.UnknownEntryPoint;
-import dev.fencing.javac.UnlockedRead;
-import dev.fencing.javac.UnverifiableEpoch;
-import dev.fencing.javac.UnverifiableWrite;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Indirection;
@@ -68,8 +59,10 @@ public final class OtherModules {
 
     /** Returns the calls of workers into such code, which may write without javac seeing it. */
     public Stream<Span> unseenWrites(SourceFile file) {
+        if (tables.claims().isEmpty()) {
+            return Stream.empty();
+        }
         return model.graph().members(file).stream()
-                .filter(any -> !tables.claims().isEmpty())
                 .map(model.graph()::body)
                 .flatMap(body -> body.syntax().calls().stream()
                         .filter(call ->

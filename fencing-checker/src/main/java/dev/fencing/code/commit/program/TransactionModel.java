@@ -258,7 +258,7 @@ public final class TransactionModel {
                                 .map(type -> variables.contains(type)
                                         ? Exceptions.EXCEPTION
                                         : module().qualified(type, member.in())),
-                        Stream.of(Exceptions.EXCEPTION).filter(any -> isFree))
+                        isFree ? Stream.of(Exceptions.EXCEPTION) : Stream.empty())
                 .toList();
     }
 

@@ -116,7 +116,7 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
         results.stream()
                 .flatMap(each -> fault(method, type, each).stream())
                 .findFirst()
-                .or(() -> Optional.of(RowGaps.OTHER_EPOCH).filter(any -> !isTraced && !isAssumed(method)))
+                .or(() -> isTraced || isAssumed(method) ? Optional.empty() : Optional.of(RowGaps.OTHER_EPOCH))
                 .ifPresent(listener::failClaim);
         return results.stream()
                 .map(each ->
@@ -140,10 +140,12 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                 .flatMap(each -> each instanceof FromRow from ? Stream.of(from.row()) : Stream.empty())
                 .toList();
         if (!run.model.types().holdsClaims(type)) {
-            return stored.isEmpty()
-                    ? Optional.of(RowGaps.NOT_CLAIMED)
-                    : Optional.of(RowGaps.OTHER_EPOCH)
-                            .filter(any -> !value.constant().isBoolean() && !stored.contains(epochIn(value)));
+            if (stored.isEmpty()) {
+                return Optional.of(RowGaps.NOT_CLAIMED);
+            }
+            return value.constant().isBoolean() || stored.contains(epochIn(value))
+                    ? Optional.empty()
+                    : Optional.of(RowGaps.OTHER_EPOCH);
         } else if (value.has(Tracked.Taint.CANDIDATE)
                 || value.has(new Faulty(RowGaps.NOT_CLAIMED))
                 || rows.stream().anyMatch(row -> claimed(row, state).isEmpty())) {
@@ -153,9 +155,9 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                 || (rows.isEmpty()
                         ? value.claims().isEmpty() || value.claims().stream().allMatch(ClaimId::many)
                         : run.model.sql().mayLeadToJob(type));
-        return Optional.of(RowGaps.OTHER_EPOCH)
-                .filter(any -> !stored.containsAll(epochs)
-                        || ((!hasEpoch || value.has(new Faulty(RowGaps.OTHER_EPOCH))) && !isAssumed(method)));
+        boolean isOther = !stored.containsAll(epochs)
+                || ((!hasEpoch || value.has(new Faulty(RowGaps.OTHER_EPOCH))) && !isAssumed(method));
+        return isOther ? Optional.of(RowGaps.OTHER_EPOCH) : Optional.empty();
     }
 
     private boolean isAssumed(Member method) {

@@ -70,8 +70,8 @@ public final class EpochComparisons {
         Optional<Gap> flaw = state.row(row)
                 .map(LockedRow::stale)
                 .orElse(Optional.of(Gap.LOCK_LOST))
-                .or(() -> Optional.of(RowGaps.otherEquality(at)).filter(any -> !isByValue))
-                .or(() -> Optional.of(RowGaps.unknownEpoch(at)).filter(any -> claims.isEmpty()));
+                .or(() -> isByValue ? Optional.empty() : Optional.of(RowGaps.otherEquality(at)))
+                .or(() -> claims.isEmpty() ? Optional.of(RowGaps.unknownEpoch(at)) : Optional.empty());
         if (flaw.isPresent()) {
             run.hooks.flaws().flaw(flaw.get());
             return Optional.empty();

@@ -14,6 +14,7 @@ import dev.fencing.code.commit.state.Mark;
 import dev.fencing.code.commit.state.RowValue;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.orm.PersistenceContextCalls;
@@ -198,28 +199,35 @@ public final class LoadedJobs {
 
     private boolean isAssumedForOtherRows(Sent statement, TableName table, State state) {
         Invocation call = statement.call();
-        return run.model.assumptions().mayCover(Premise.FRESH_ENTITY)
-                && state.rows().stream()
-                        .map(run.rows::source)
-                        .anyMatch(each -> each.isManaged()
-                                && run.model.sql().tableOf(each.table()).equals(table))
-                && statement.texts().stream()
-                        .noneMatch(text -> text.role().check().isPresent()
-                                || text.role().rowWrite().stream()
-                                        .map(write -> statement.values(text, write.key(), state))
-                                        .anyMatch(key ->
-                                                key.stream().anyMatch(each -> each.object() instanceof RowValue.OfRow)
-                                                        || run.rows
-                                                                .withKey(table, key, statement.connection(), state)
-                                                                .findAny()
-                                                                .isPresent()))
-                && run.model
-                        .assumptions()
-                        .grant(
-                                Premise.FRESH_ENTITY,
-                                call.frame().member(),
-                                call.span(),
-                                "this statement changes no job that the transaction has loaded");
+        if (!run.model.assumptions().mayCover(Premise.FRESH_ENTITY)) {
+            return false;
+        }
+        boolean hasLoaded = state.rows().stream()
+                .map(run.rows::source)
+                .anyMatch(each -> each.isManaged()
+                        && run.model.sql().tableOf(each.table()).equals(table));
+        if (!hasLoaded || statement.texts().stream().anyMatch(text -> namesKnownJob(statement, text, table, state))) {
+            return false;
+        }
+        // This comes last, because it records that the proof relies on the assumption.
+        return run.model
+                .assumptions()
+                .grant(
+                        Premise.FRESH_ENTITY,
+                        call.frame().member(),
+                        call.span(),
+                        "this statement changes no job that the transaction has loaded");
+    }
+
+    private boolean namesKnownJob(Sent statement, ExecutedSql.Sql text, TableName table, State state) {
+        return text.role().check().isPresent()
+                || text.role().rowWrite().stream()
+                        .map(write -> statement.values(text, write.key(), state))
+                        .anyMatch(key -> key.stream().anyMatch(each -> each.object() instanceof RowValue.OfRow)
+                                || run.rows
+                                        .withKey(table, key, statement.connection(), state)
+                                        .findAny()
+                                        .isPresent());
     }
 
     /** Returns the state after a call of a library, which may flush or clear the context. */

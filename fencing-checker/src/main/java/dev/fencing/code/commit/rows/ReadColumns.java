@@ -120,9 +120,11 @@ public final class ReadColumns {
 
     /** Returns the label or position in a call such as {@code getLong("epoch")}. */
     public static Optional<String> label(Expression.Call call) {
+        if (!QueryResults.readsColumn(call.name())) {
+            return Optional.empty();
+        }
         return call.arguments().stream()
                 .findFirst()
-                .filter(any -> QueryResults.readsColumn(call.name()))
                 .map(each -> each instanceof Expression.Text text
                         ? text.text().text().toLowerCase(Locale.ROOT)
                         : each instanceof Expression.Value number ? number.asWritten() : null);

@@ -77,10 +77,9 @@ public final class RowQueries {
         if (saved.isPresent()) {
             return List.of(result);
         }
-        Optional<StatementRole> role = statement.texts().stream()
-                .map(ExecutedSql.Sql::role)
-                .filter(any -> statement.texts().size() == 1)
-                .findFirst();
+        Optional<StatementRole> role = statement.texts().size() == 1
+                ? Optional.of(statement.texts().get(0).role())
+                : Optional.empty();
         if (role.flatMap(StatementRole::check).isPresent()) {
             return List.of(
                     isChecked
@@ -108,9 +107,9 @@ public final class RowQueries {
             return Optional.of(statement.call().frame().scope().doubt().orElse(RowGaps.noTransaction(at)));
         }
         // A mapper's cache outlives the lock.
-        return Optional.of(Gap.LOCK_LOST)
-                .filter(any -> statement.texts().get(0).isMapperQuery()
-                        && transaction.get().failed());
+        return statement.texts().get(0).isMapperQuery() && transaction.get().failed()
+                ? Optional.of(Gap.LOCK_LOST)
+                : Optional.empty();
     }
 
     private State.Result unlocked(Sent statement, Optional<RowRead> read, State.Result result) {

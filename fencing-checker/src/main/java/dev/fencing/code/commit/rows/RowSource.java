@@ -35,7 +35,7 @@ public record RowSource(Position at, RowMapping mapping, String alias, String co
 
     /** Returns a WHERE clause with the query's condition and the tests that a path has passed. */
     public String where(LockedRow row) {
-        String all = Stream.concat(Stream.of("(" + condition + ")").filter(any -> !condition.isEmpty()), tests(row))
+        String all = Stream.concat(condition.isEmpty() ? Stream.empty() : Stream.of("(" + condition + ")"), tests(row))
                 .collect(Collectors.joining(" AND "));
         return all.isEmpty() ? "" : " WHERE " + all;
     }

@@ -35,30 +35,27 @@ record AdvisedMethods(CallGraph graph) {
                 && !method.isCompiled()
                 && !method.in().isInterface()
                 && graph.subtypes(method.className()).findAny().isEmpty();
+        Stream<String> outerClasses =
+                enclosing.stream().flatMap(in -> module.withSupertypes(in.type().qualifiedName()).stream());
+        Stream<String> outerAnnotations = enclosing.stream()
+                .flatMap(in -> in.type().annotations().stream())
+                .map(each -> Names.simple(each.type()));
         return new AdvisedMethod(
                 method.method().name(),
-                Stream.concat(
-                                classes.stream(),
-                                enclosing.stream()
-                                        .flatMap(in ->
-                                                module.withSupertypes(in.type().qualifiedName()).stream()))
-                        .toList(),
+                Stream.concat(classes.stream(), outerClasses).toList(),
                 classes.stream()
                         .filter(each -> module.signature(each).isEmpty())
                         .toList(),
-                Stream.concat(
-                                annotations.stream(),
-                                enclosing.stream()
-                                        .flatMap(in -> in.type().annotations().stream())
-                                        .map(each -> Names.simple(each.type())))
-                        .toList(),
+                Stream.concat(annotations.stream(), outerAnnotations).toList(),
                 () -> beans(method.className()),
-                Optional.of(method)
-                        .filter(any -> isExact)
-                        .map(each -> new AdvisedMethod.Declaration(
-                                each.className(),
-                                retained(each.in(), each.in().type().annotations()),
-                                retained(each.in(), each.method().annotations()))));
+                isExact ? Optional.of(declaration(method)) : Optional.empty());
+    }
+
+    private AdvisedMethod.Declaration declaration(Member method) {
+        return new AdvisedMethod.Declaration(
+                method.className(),
+                retained(method.in(), method.in().type().annotations()),
+                retained(method.in(), method.method().annotations()));
     }
 
     private List<String> retained(Known in, List<Annotation> annotations) {

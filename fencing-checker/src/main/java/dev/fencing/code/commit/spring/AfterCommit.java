@@ -13,6 +13,7 @@ import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
@@ -72,27 +73,27 @@ public final class AfterCommit {
     /** Returns the callbacks of a member, and the tasks that its callers pass for those to run. */
     private Stream<Position> synchronizations(Member member) {
         BodySyntax syntax = graph.body(member).syntax();
-        List<Parameter> parameters = member.method().parameters();
-        return Stream.concat(
-                        Stream.of(member.method()),
-                        syntax.nodes(Expression.New.class)
-                                .flatMap(each -> each.body().stream())
-                                .flatMap(type -> type.methods().stream()))
+        Stream<Method> ofAnonymous = syntax.nodes(Expression.New.class)
+                .flatMap(each -> each.body().stream())
+                .flatMap(type -> type.methods().stream());
+        return Stream.concat(Stream.of(member.method()), ofAnonymous)
                 .filter(each -> SpringTransactions.followsTransaction(each.name())
                         && each.parameters().stream()
                                 .allMatch(status -> status.type().equals("int")))
                 .map(each -> new Position(member, each.span()))
-                .flatMap(callback -> Stream.concat(
-                        Stream.of(callback),
-                        IntStream.range(0, parameters.size())
-                                .filter(i -> syntax.uses(parameters.get(i)).stream()
-                                        .anyMatch(use ->
-                                                syntax.calledOn(use).isPresent() && runsIn(callback, use.span())))
-                                .boxed()
-                                .flatMap(i -> graph.arguments(member, i))
-                                .filter(task -> Trees.isFunction(task.at()))
-                                .map(task ->
-                                        new Position(task.member(), task.at().span()))));
+                .flatMap(callback -> Stream.concat(Stream.of(callback), tasksRunBy(callback, member, syntax)));
+    }
+
+    /** Returns the functions that callers pass to a member, and that its callback runs. */
+    private Stream<Position> tasksRunBy(Position callback, Member member, BodySyntax syntax) {
+        List<Parameter> parameters = member.method().parameters();
+        return IntStream.range(0, parameters.size())
+                .filter(i -> syntax.uses(parameters.get(i)).stream()
+                        .anyMatch(use -> syntax.calledOn(use).isPresent() && runsIn(callback, use.span())))
+                .boxed()
+                .flatMap(i -> graph.arguments(member, i))
+                .filter(task -> Trees.isFunction(task.at()))
+                .map(task -> new Position(task.member(), task.at().span()));
     }
 
     /** A task that the code hands to an executor has a thread, and so a transaction, of its own. */

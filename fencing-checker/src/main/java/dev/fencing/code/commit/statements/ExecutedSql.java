@@ -323,9 +323,9 @@ public final class ExecutedSql {
         summaries.body(module.methods().callee(member)).ifPresent(body -> {
             ClaimValues values = new ClaimValues(body);
             for (Expression call : body.callsInOrder()) {
-                Optional<Mention> lock = Optional.of(new Mention(member, call))
-                        .filter(any -> !body.executedBy(call).isEmpty()
-                                && LockedQueries.isLocked(body.types().syntax(), call));
+                boolean isLocked = !body.executedBy(call).isEmpty()
+                        && LockedQueries.isLocked(body.types().syntax(), call);
+                Optional<Mention> lock = isLocked ? Optional.of(new Mention(member, call)) : Optional.empty();
                 for (MethodState.Execution each : body.executedBy(call)) {
                     declaredSql
                             .texts(each.use())
@@ -359,7 +359,7 @@ public final class ExecutedSql {
         StatementRole role = new LateLocks(graph)
                 .inCall(
                         roleIn(body.types().member(), text, execution.use(), lock.isPresent()),
-                        lock.filter(any -> execution.use().language() == Language.ENTITIES));
+                        execution.use().language() == Language.ENTITIES ? lock : Optional.empty());
         Map<StatementRole.Bind, Operands> all = new HashMap<>();
         for (StatementRole.Bind parameter : role.binds()) {
             SqlUse use = execution.use();
@@ -380,13 +380,13 @@ public final class ExecutedSql {
     private Optional<Operands> ofArgument(ClaimValues values, SqlUse use, SqlUse.Bound bound, Set<Span> operands) {
         return values.traced().flatMap(traced -> traced.argumentAt(bound.at())).map(argument -> {
             operands.add(argument.span());
-            return (parameter, call, state) -> Optional.of(argument)
-                    .filter(any -> bound.exact() || isOnlySource(call, use, argument))
-                    .map(any -> bound(
+            return (parameter, call, state) -> bound.exact() || isOnlySource(call, use, argument)
+                    ? Optional.of(bound(
                             state.get(call.frame().slot(argument.span())),
                             call.body().type(argument).name(),
                             parameter,
-                            bound));
+                            bound))
+                    : Optional.empty();
         });
     }
 

@@ -66,9 +66,10 @@ record HelperOperands(CallGraph graph, MethodState body) {
     }
 
     private Optional<Operand> property(Expression.Call call, TypedBody helper, Expression value) {
-        Optional<Expression> object = value instanceof Expression.Call getter
-                ? getter.receiver().filter(any -> getter.arguments().isEmpty())
-                : value instanceof Expression.Select field ? Optional.of(field.target()) : Optional.empty();
+        Optional<Expression> object =
+                value instanceof Expression.Call getter && getter.arguments().isEmpty()
+                        ? getter.receiver()
+                        : value instanceof Expression.Select field ? Optional.of(field.target()) : Optional.empty();
         int position = object.filter(each -> !helper.syntax().isReassigned(each))
                 .map(each -> graph.parameter(new Mention(helper.member(), each)))
                 .orElse(-1);

@@ -39,8 +39,10 @@ record BuilderTerms(QueryBuilderModel builders) {
                 && Expansion.only(fragment.text())
                         .filter(text -> text.matches(":\\w+"))
                         .isPresent();
+        if (!parameter) {
+            return fragment;
+        }
         return fragment.bound().values().stream()
-                .filter(any -> parameter)
                 .flatMap(bound -> bound.constant().stream())
                 .filter(BoundValue.Constant::isNumber)
                 .map(constant -> Fragment.of(constant.value(), value.span()))

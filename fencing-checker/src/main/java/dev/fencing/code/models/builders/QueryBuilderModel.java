@@ -230,8 +230,9 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
         made.ifPresent(condition -> collected(call, condition));
         return made.map(each -> each instanceof Fragment part ? part.looseIf(receiver.loose()) : each)
                 .or(() -> names().aliased(call, receiver))
-                .or(() ->
-                        Optional.of(Fragment.unknown(call.span()).looseIf(true)).filter(any -> receiver.loose()));
+                .or(() -> receiver.loose()
+                        ? Optional.of(Fragment.unknown(call.span()).looseIf(true))
+                        : Optional.empty());
     }
 
     /** A call on a mutable condition also changes its variable. */
@@ -271,7 +272,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
             // jOOQ encloses plain SQL, and QueryDSL does not.
             boolean isPasted = QueryDsl.isTemplate(call.name());
             return written(arguments)
-                    .or(() -> Optional.of(Fragment.unknown(at)).filter(any -> isPasted))
+                    .or(() -> isPasted ? Optional.of(Fragment.unknown(at)) : Optional.empty())
                     .map(sql -> sql.looseIf(RawSql.isLoose((isPasted ? sql : sql.enclosed(at)).text())
                             || (isPasted && Expansion.strings(sql.text()).anyMatch(Alternative::isUnknown))))
                     .or(() -> fragments(arguments).stream()

@@ -103,21 +103,19 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                         call.getValue().passesClaim() && call.getValue().owner().equals(type))
                 .map(call -> Names.property(Trees.methodOf(call.getKey())))
                 .collect(Collectors.toSet());
-        return create(Entries.NONE.withOthers(name -> itself instanceof Source.Other
-                ? evaluator
-                        .property(type, name, written + "." + name)
-                        .map(source -> source instanceof Source.Claim && Origins.isForeign(itself) ? itself : source)
-                        .map(source -> new SqlUse.Bound(
-                                source instanceof Source.Other && stamped.contains(name)
-                                        ? new Source.Unknown()
-                                        : source,
-                                at))
-                : Optional.of(new SqlUse.Bound(
-                        evaluator
-                                .property(type, name, written)
-                                .filter(Source.Claim.class::isInstance)
-                                .orElse(itself),
-                        at))));
+        if (!(itself instanceof Source.Other)) {
+            return create(Entries.NONE.withOthers(name -> Optional.of(new SqlUse.Bound(
+                    evaluator
+                            .property(type, name, written)
+                            .filter(Source.Claim.class::isInstance)
+                            .orElse(itself),
+                    at))));
+        }
+        return create(Entries.NONE.withOthers(name -> evaluator
+                .property(type, name, written + "." + name)
+                .map(source -> source instanceof Source.Claim && Origins.isForeign(itself) ? itself : source)
+                .map(source -> source instanceof Source.Other && stamped.contains(name) ? new Source.Unknown() : source)
+                .map(source -> new SqlUse.Bound(source, at))));
     }
 
     private Value.Named create(Entries entries) {

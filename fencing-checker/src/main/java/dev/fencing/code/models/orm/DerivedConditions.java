@@ -53,10 +53,12 @@ final class DerivedConditions {
                 .takeWhile(each ->
                         !Set.of("Pageable", "PageRequest", "Sort", "Limit").contains(Names.simple(each.type())))
                 .count();
+        if (values != pieces.length - 1) {
+            return Optional.empty();
+        }
         return Optional.of(IntStream.range(0, pieces.length)
-                        .mapToObj(i -> (i == 0 ? "" : "?" + i) + pieces[i])
-                        .collect(Collectors.joining()))
-                .filter(any -> values == pieces.length - 1);
+                .mapToObj(i -> (i == 0 ? "" : "?" + i) + pieces[i])
+                .collect(Collectors.joining()));
     }
 
     private static String test(String part, Predicate<String> isAttribute) {

@@ -42,9 +42,12 @@ public record ReadOnlyQueries(ProgramIndex module) {
         if (consumer.isPresent()) {
             return passed(use, consumer.get());
         } else if (syntax.parent(use.query()).orElse(null) instanceof Expression.Call call) {
-            return Persistence.readsRows(call.name())
-                    ? Optional.of(List.of())
-                    : Optional.of(List.of(new Use(use.in(), call))).filter(any -> Persistence.configures(call.name()));
+            if (Persistence.readsRows(call.name())) {
+                return Optional.of(List.of());
+            }
+            return Persistence.configures(call.name())
+                    ? Optional.of(List.of(new Use(use.in(), call)))
+                    : Optional.empty();
         }
         return syntax.isUsed(use.query())
                 ? syntax.initialized(use.query()).map(local -> uses(use.in(), local))

@@ -87,9 +87,9 @@ public record RecordColumns(ProgramIndex module, BodyTypes types, FencedTable ta
             return Optional.of(Trees.nameOf(call.arguments().get(0)))
                     .filter(name -> !name.isEmpty() && name.equals(name.toUpperCase(Locale.ROOT)));
         }
-        return Optional.of(Names.property(call.name()))
-                .filter(any ->
-                        call.name().matches("set\\p{Lu}.*") && call.arguments().size() == 1);
+        return call.name().matches("set\\p{Lu}.*") && call.arguments().size() == 1
+                ? Optional.of(Names.property(call.name()))
+                : Optional.empty();
     }
 
     private boolean isData(String name) {
