@@ -1,8 +1,10 @@
 package dev.fencing.code;
 
+import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.commit.program.OpenInView;
 import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.library.Libraries;
+import dev.fencing.code.models.mapping.NameFacts;
 import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -39,6 +41,14 @@ public final class ConfiguredModule {
     /** Tells a program in which files, given by their paths, {@code spring.jpa.open-in-view} is switched off. */
     public static void disableOpenInView(ProgramIndex program, Predicate<String> files) {
         new OpenInView(file -> files.test(file.path())).applyTo(program);
+    }
+
+    /** Returns a copy of a module in which every premise is granted. Its results must not be used as a verdict. */
+    public static Module assumingAll(Module module) {
+        ProgramIndex copy = Assumptions.grantedInCopyOf(module.index());
+        NameFacts.of(module.index()).applyTo(copy);
+        OpenInView.of(module.index()).applyTo(copy);
+        return new Module(copy);
     }
 
     /** Returns what the analyses read, which the released {@link Module} does not show. */

@@ -1,6 +1,5 @@
 package dev.fencing.code;
 
-import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.goals.TransactionProofs;
 import dev.fencing.code.summary.MethodSummaries;
@@ -15,7 +14,7 @@ import java.util.Set;
 /** The analyses of a program's methods that do not depend on its protocols, so that a second pass can reuse them. */
 record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
 
-    private record Check(Protocols protocols, Declarations tables, boolean isTrial) {}
+    private record Check(Protocols protocols, Declarations tables) {}
 
     private record LastCheck(Map<Check, MethodAnalyses> analyses) {}
 
@@ -26,7 +25,7 @@ record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
         Map<Check, MethodAnalyses> last = sql.module()
                 .shared(LastCheck.class, "", () -> new LastCheck(new HashMap<>()))
                 .analyses();
-        Check check = new Check(protocols, tables, Assumptions.of(sql.module()).isTrial());
+        Check check = new Check(protocols, tables);
         last.keySet().retainAll(Set.of(check));
         MethodAnalyses analyses = last.computeIfAbsent(check, key -> create(sql, tables, entities));
         analyses.proofs().locks().applyTo(sql.module());

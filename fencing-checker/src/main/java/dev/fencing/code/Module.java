@@ -27,6 +27,10 @@ public final class Module {
                 (program, value, in) -> new FieldValues(program).strings(value, in));
     }
 
+    Module(ProgramIndex index) {
+        this.index = index;
+    }
+
     public static Module of(List<SourceFile> files, Outside outside) {
         return of(files, outside, List.of());
     }

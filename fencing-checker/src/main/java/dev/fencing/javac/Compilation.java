@@ -49,7 +49,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.lang.model.element.ModuleElement;
 import javax.tools.JavaFileManager;
@@ -198,20 +197,16 @@ final class Compilation {
         boolean isOpenInViewOff = CompilerOpenInView.isOff(paths);
         List<SourceFile> withEnums =
                 Stream.concat(sorted.stream(), retained.enums().stream()).toList();
-        Supplier<Module> modules = () -> {
-            Module made = ConfiguredModule.of(
-                    withEnums,
-                    outside,
-                    List.of(),
-                    CompilerOptions.sqlParser(state.errorProneOptions().getFlags()));
-            MappedTables.configure(ConfiguredModule.index(made), naming.prefixes(), table -> false);
-            if (isOpenInViewOff) {
-                ConfiguredModule.disableOpenInView(ConfiguredModule.index(made), file -> true);
-            }
-            return made;
-        };
-        Module module = modules.get();
+        Module module = ConfiguredModule.of(
+                withEnums,
+                outside,
+                List.of(),
+                CompilerOptions.sqlParser(state.errorProneOptions().getFlags()));
         ProgramIndex program = ConfiguredModule.index(module);
+        MappedTables.configure(program, naming.prefixes(), table -> false);
+        if (isOpenInViewOff) {
+            ConfiguredModule.disableOpenInView(program, file -> true);
+        }
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
                 .and(CompilerOptions.declared(state.errorProneOptions().getFlags()));
@@ -233,7 +228,7 @@ final class Compilation {
                                     null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
         }
         JavaChecker made = new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
-        trial = all.claims().isEmpty() ? Optional.empty() : Optional.of(new CompilerTrial(made, modules, all));
+        trial = all.claims().isEmpty() ? Optional.empty() : Optional.of(new CompilerTrial(made, module, all));
         if (baseline.isOfLargerBuild()
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
             others = Optional.of(ConfiguredModule.otherModules(made));

@@ -3,7 +3,6 @@ package dev.fencing.javac;
 import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
-import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.Finding;
@@ -15,23 +14,19 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the {@link Trial} of a compilation at its first error. It gets a module of its own, because later files still
- * need a verdict.
- */
+/** Runs the {@link Trial} of a compilation at its first error. */
 final class CompilerTrial {
     private final JavaChecker checker;
-    private final Supplier<Module> modules;
+    private final Module checked;
     private final Declarations tables;
     private @Nullable Function<Finding, Explained> trial;
 
-    CompilerTrial(JavaChecker checker, Supplier<Module> modules, Declarations tables) {
+    CompilerTrial(JavaChecker checker, Module checked, Declarations tables) {
         this.checker = checker;
-        this.modules = modules;
+        this.checked = checked;
         this.tables = tables;
     }
 
@@ -43,9 +38,9 @@ final class CompilerTrial {
     }
 
     private Function<Finding, Explained> run() {
-        Module module = modules.get();
+        Module module = ConfiguredModule.assumingAll(checked);
         ProgramIndex index = ConfiguredModule.index(module);
-        Assumptions.of(index).beginTrial();
+
         JavaChecker assuming = new JavaChecker(module, tables, LocalDate.now(ZoneId.systemDefault()), false);
         ToIntBiFunction<String, Integer> lines = (path, offset) -> index.files().stream()
                 .filter(file -> file.path().equals(path))

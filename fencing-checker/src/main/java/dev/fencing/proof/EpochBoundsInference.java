@@ -290,7 +290,7 @@ public final class EpochBoundsInference {
     private EpochBounds opaque(BooleanExpression.Opaque opaque) {
         if (opaque.why().isPresent()) {
             return EpochBounds.nothing(Reason.Kind.UNPARSED_CONDITION.saying(
-                    opaque.why().get(), opaque.why().get()));
+                    opaque.why().get().text(), opaque.why().get().name()));
         }
         if (!mentions(opaque.tokens())) {
             return EpochBounds.nothing();

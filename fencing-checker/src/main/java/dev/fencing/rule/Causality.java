@@ -1,11 +1,5 @@
 package dev.fencing.rule;
 
-import dev.fencing.javac.UnfencedAcknowledgement;
-import dev.fencing.javac.UnfencedClaim;
-import dev.fencing.javac.UnparsableSql;
-import dev.fencing.javac.UnreadInput;
-import dev.fencing.javac.UnverifiableSql;
-import dev.fencing.javac.UnverifiableWrite;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -55,7 +49,9 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
         }
     }
 
-    /** One such thing. Its subject is the name of a table, method or file, or else a fix. */
+    /**
+     * One such thing. Its subject is the name of a table, method or file, or else the declarations that a fix changes.
+     */
     public record Prerequisite(Kind kind, String subject) {}
 
     /** Returns what the Java analysis has found, or else what the SQL alone shows. */

@@ -8,15 +8,10 @@ package dev.fencing.rule;
  * @param kind what calls it, such as "scheduled job"
  * @param path the file
  * @param start the offset of the method in the file, in UTF-16 units from 0
+ * @param isRequest whether it serves a web request
  */
-public record EntryPoint(String table, String name, String kind, Status status, String path, int start) {
-
-    /** The kind of an entry point that serves a web request. */
-    public static final String REQUEST = "request handler";
-
-    public boolean isRequest() {
-        return kind.equals(REQUEST);
-    }
+public record EntryPoint(
+        String table, String name, String kind, Status status, String path, int start, boolean isRequest) {
 
     /** The result for the paths that begin at an entry point, worst first. */
     public enum Status {

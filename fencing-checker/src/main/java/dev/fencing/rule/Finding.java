@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param causality how it follows from other findings, for internal use; {@link #equals} ignores it
  * @param variantKey equal for the variants of a dynamic statement that have the same fault, for internal use;
  *     {@link #equals} ignores it
+ * @param fix the parts of the remedy, for internal use; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -48,7 +49,8 @@ public record Finding(
         Optional<Interleaving> order,
         Optional<Interleaving.Step> related,
         Causality causality,
-        String variantKey) {
+        String variantKey,
+        Fix fix) {
 
     public Finding {
         edits = List.copyOf(edits);
@@ -89,7 +91,8 @@ public record Finding(
                 order,
                 related,
                 causality,
-                "");
+                "",
+                remedy.map(Fix::of).orElse(new Fix(List.of(), List.of())));
     }
 
     /** Creates a finding that follows from no other. */
@@ -322,17 +325,25 @@ public record Finding(
 
     /** Returns a copy with another message and fix, and no edits. */
     public Finding saying(String newMessage, String advice) {
-        return with(copy -> {
-            copy.message = newMessage;
-            copy.remedy = Optional.of(advice);
-            copy.edits = List.of();
-            copy.fixKind = FixKind.OTHER;
-        });
+        return with(copy -> copy.message = newMessage).withFix(FixKind.OTHER, Fix.of(advice));
+    }
+
+    /** Returns a copy with another fix, and no edits. For internal use. */
+    public Finding withFix(FixKind kind, Fix other) {
+        return advising(other).withoutEdits().fixedBy(kind);
     }
 
     /** Returns a copy whose fix has another text, and the same edits and kind. For internal use. */
     public Finding advising(String advice) {
-        return with(copy -> copy.remedy = Optional.of(advice));
+        return advising(Fix.of(advice));
+    }
+
+    /** The same for a fix with several parts, or with a subject. For internal use. */
+    public Finding advising(Fix other) {
+        return with(copy -> {
+            copy.fix = other;
+            copy.remedy = Optional.of(other.text());
+        });
     }
 
     /** Returns a copy whose fix is of this kind. For internal use. */
@@ -436,7 +447,8 @@ public record Finding(
                 copy.order,
                 copy.related,
                 copy.causality,
-                copy.variantKey);
+                copy.variantKey,
+                copy.fix);
     }
 
     /** A mutable copy, so that each method names only the components that it changes. */
@@ -457,5 +469,6 @@ public record Finding(
         private Optional<Interleaving.Step> related = Finding.this.related;
         private Causality causality = Finding.this.causality;
         private String variantKey = Finding.this.variantKey;
+        private Fix fix = Finding.this.fix;
     }
 }

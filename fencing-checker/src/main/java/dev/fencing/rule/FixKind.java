@@ -44,7 +44,15 @@ public enum FixKind {
     /** The worker must leave its job after a rejected write. */
     STOP_JOB,
     /** The job has no claim, or none that is marked, so no assumption can stand for its epoch. */
-    GET_CLAIM;
+    GET_CLAIM,
+    /** The check and the write can stay where they are, once their transaction begins. */
+    MEND_BOUNDARY,
+    /** As {@link #STOP_JOB}, for a result that nothing uses. */
+    TEST_RESULT;
+
+    public boolean stopsJob() {
+        return this == STOP_JOB || this == TEST_RESULT;
+    }
 
     /** Whether other code has to change. */
     public boolean isElsewhere() {

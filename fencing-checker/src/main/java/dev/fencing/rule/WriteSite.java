@@ -97,7 +97,7 @@ public record WriteSite(
      * the note.
      */
     public boolean isAssumed() {
-        return status == Status.FENCED && note.startsWith(ASSUMED);
+        return status == Status.FENCED && !note.isEmpty();
     }
 
     /** Returns a copy with this value of {@link #cover}. For internal use. */

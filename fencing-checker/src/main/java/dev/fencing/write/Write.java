@@ -2,6 +2,7 @@ package dev.fencing.write;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.SyntaxFault;
 import java.util.List;
 import java.util.Optional;
 
@@ -96,18 +97,11 @@ public sealed interface Write {
         }
     }
 
-    /**
-     * A write to a named table whose statement cannot be parsed.
-     *
-     * @param why the reason, worded to follow the message's "cannot be read: …"
-     */
-    record Unreadable(Tokens at, WriteScope writeScope, Target target, String why) implements ToTable {
-
-        /** The reason for a statement that every database rejects. */
-        public static final String INCOMPLETE = "it has no values to write";
+    /** A write to a named table whose statement cannot be parsed. */
+    record Unreadable(Tokens at, WriteScope writeScope, Target target, SyntaxFault why) implements ToTable {
 
         public boolean isIncomplete() {
-            return why.equals(INCOMPLETE);
+            return why == SyntaxFault.INCOMPLETE;
         }
     }
 

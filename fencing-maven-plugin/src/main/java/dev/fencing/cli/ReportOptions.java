@@ -59,10 +59,8 @@ final class ReportOptions {
         junit.ifPresent(file -> write(folder, terminal, file, JUnitReport.of(report)));
     }
 
-    /** Only findings have several lines, and they state their own severity. */
     static String withLevel(ConsoleReport.Message message) {
-        boolean needsLevel = message.level() == ConsoleReport.Level.WARNING
-                && !message.text().contains("\n");
+        boolean needsLevel = message.level() == ConsoleReport.Level.WARNING && !message.isFinding();
         return (needsLevel ? "warning: " : "") + message.text();
     }
 

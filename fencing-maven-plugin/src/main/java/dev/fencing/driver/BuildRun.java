@@ -243,8 +243,7 @@ public final class BuildRun {
                                     program.tableGroup(),
                                     group -> ProgramCheck.sharedProtocols(build, group, today, progress));
                     ProgramCheck check = new ProgramCheck(build, program, today, progress);
-                    Map<LoadedModule, ProgramCheck.Found> found =
-                            shared.map(check::run).orElseGet(check::run);
+                    Map<LoadedModule, ProgramCheck.Found> found = check.run(shared);
                     progress.now("preparing the report");
                     hasTables |= !build.declarations(program).isEmpty();
                     List<JobStep> steps = check.steps(found);

@@ -56,9 +56,6 @@ import java.util.stream.Stream;
  */
 public final class InputReader {
 
-    /** The reason that reports give for skipping a file without a keyword such as {@code UPDATE} or {@code DELETE}. */
-    public static final String NO_WRITE_VERB = "contains no write verb";
-
     /**
      * How a file was found, from least to most explicit: by the default search, in a folder that the user or a
      * migration tool's configuration names, or by its own name.
@@ -259,7 +256,7 @@ public final class InputReader {
                 kind = FileKind.SQL;
             }
             if (kind == FileKind.OTHER) {
-                ledger.exclude(file.path(), NO_WRITE_VERB);
+                ledger.excludeWithoutWrite(file.path());
                 ledger.release(file);
                 return;
             }

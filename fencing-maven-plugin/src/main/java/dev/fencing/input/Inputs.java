@@ -1,5 +1,6 @@
 package dev.fencing.input;
 
+import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
@@ -40,7 +41,7 @@ public record Inputs(
         List<String> mappers,
         List<TextFile> sources,
         List<String> analysed,
-        Map<String, String> excluded,
+        Map<String, InputLedger.Exclusion> excluded,
         List<UnreadPart> unread,
         Map<String, Chars> texts,
         MigrationTools tools,

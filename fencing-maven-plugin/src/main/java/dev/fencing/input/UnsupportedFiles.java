@@ -85,7 +85,7 @@ final class UnsupportedFiles {
         if (kind == UnreadPart.Kind.EXECUTED || StatementText.mayWrite(content)) {
             ledger.unread(Region.of(file).unread(kind, content, "This type of file is not analysed.", REMEDY));
         } else {
-            ledger.exclude(file.path(), InputReader.NO_WRITE_VERB);
+            ledger.excludeWithoutWrite(file.path());
             ledger.release(file);
         }
     }

@@ -37,8 +37,13 @@ public final class ConsoleReport {
 
     private ConsoleReport() {}
 
-    /** One log entry, which may have several lines. */
-    public record Message(Level level, String text) {}
+    /** One log entry, which may have several lines. That of a finding states its severity itself. */
+    public record Message(Level level, String text, boolean isFinding) {
+
+        public Message(Level level, String text) {
+            this(level, text, false);
+        }
+    }
 
     /** The log level of a message. */
     public enum Level {
@@ -135,13 +140,14 @@ public final class ConsoleReport {
                     ofCause.isEmpty() ? inFiles.getOrDefault(groupKey(finding), List.of()) : ofCause;
             Level level = finding.severity() == Severity.ERROR ? Level.ERROR : Level.WARNING;
             if (group.size() < GROUP_SIZE) {
-                messages.add(new Message(level, text(finding)));
+                messages.add(new Message(level, text(finding), true));
             } else if (group.get(0).equals(finding)) {
                 List<ReportedFinding> others = group.subList(1, group.size());
                 messages.add(new Message(
                         level,
                         text(finding) + "\n  " + (ofCause.isEmpty() ? repeats(others) : elsewhere(others))
-                                + related(others)));
+                                + related(others),
+                        true));
             }
         }
         return messages;
@@ -244,7 +250,7 @@ public final class ConsoleReport {
         followers.stream()
                 .limit(MAX_LISTED)
                 .forEach(each -> text.append("\n  related: ")
-                        .append(oneLine(each.place() + ": " + FollowingFindings.label(each) + ".")));
+                        .append(oneLine(each.place() + ": " + JoinedFindings.labelOfFollower(each) + ".")));
         if (followers.size() > MAX_LISTED) {
             text.append("\n  related: ").append(Counted.of(followers.size() - MAX_LISTED, "more place"));
         }

@@ -56,7 +56,11 @@ public record Coverage(
     }
 
     /** A file or a part of one. The reason is empty if it was analysed. */
-    public record Input(String path, Status status, String reason) {
+    public record Input(String path, Status status, String reason, boolean wasRead) {
+
+        public Input(String path, Status status, String reason) {
+            this(path, status, reason, status != Status.EXCLUDED);
+        }
 
         /** Returns its line in {@code inputs.txt}. */
         public String line() {

@@ -100,12 +100,12 @@ record FindingRow(
                 .map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line()));
         Stream<CallChain.Call> repeats = reported.repeats().stream()
                 .map(each -> new CallChain.Call(
-                        RepeatedFindings.label(finding),
+                        JoinedFindings.labelOfRepeat(finding),
                         paths.apply(finding.path()),
                         each.place().line()));
         Stream<CallChain.Call> followers = reported.followers().stream()
                 .map(each -> new CallChain.Call(
-                        Printable.clean(FollowingFindings.label(each)),
+                        Printable.clean(JoinedFindings.labelOfFollower(each)),
                         paths.apply(each.finding().path()),
                         each.place().line()));
         return Stream.of(own, repeats, followers)

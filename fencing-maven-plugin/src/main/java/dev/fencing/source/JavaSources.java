@@ -5,7 +5,6 @@ import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
-import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.code.checks.jobs.JobEffects;
@@ -130,7 +129,7 @@ public final class JavaSources {
             if (parsed instanceof SourceParser.Parsed.Read done) {
                 read.add(done.file());
             } else if (parsed instanceof SourceParser.Parsed.Unreadable not) {
-                unreadable.add(unparsable(files.get(i).path(), not.offset(), not.why()));
+                unreadable.add(unparsable(files.get(i).path(), not));
             }
         }
         List<SourceFile> all = new ArrayList<>(read);
@@ -184,8 +183,7 @@ public final class JavaSources {
     }
 
     private Optional<Finding> lateFailure(SourceFile file) {
-        return parser.flatMap(each -> each.lateFailure(file.path()))
-                .map(failure -> unparsable(file.path(), failure.offset(), failure.why()));
+        return parser.flatMap(each -> each.lateFailure(file.path())).map(failure -> unparsable(file.path(), failure));
     }
 
     /**
@@ -431,22 +429,22 @@ public final class JavaSources {
             return checker.check(file);
         } catch (RuntimeException | StackOverflowError e) {
             // One file must not cost the others their check, nor pass in silence.
-            return new CheckResult(List.of(unparsable(file.path(), 0, "reading it failed with " + e)), List.of());
+            return new CheckResult(
+                    List.of(unparsable(
+                            file.path(), new SourceParser.Parsed.Unreadable(0, "reading it failed with " + e))),
+                    List.of());
         }
     }
 
-    private static Finding unparsable(String path, int offset, String why) {
+    private static Finding unparsable(String path, SourceParser.Parsed.Unreadable failure) {
         return new Finding(
                 Rule.UnparsableSql,
                 path,
-                offset,
-                offset,
+                failure.offset(),
+                failure.offset(),
                 Optional.empty(),
-                "This file cannot be parsed as Java and was not checked: " + why + ".",
-                Optional.of(
-                        why.equals(SourceParser.TOO_NESTED)
-                                ? "Move the inner lambdas or anonymous classes into methods of their own."
-                                : "Correct the syntax, or set maven.compiler.release to the file's Java version."));
+                "This file cannot be parsed as Java and was not checked: " + failure.why() + ".",
+                Optional.of(failure.fix()));
     }
 
     private ProgramIndex index() {
@@ -458,10 +456,10 @@ public final class JavaSources {
         return Trial.mayExplain(finding);
     }
 
-    /** Runs a check with every premise granted, and explains the earlier findings by it. No other check may follow. */
+    /** Checks a copy of the sources with every premise granted, and explains the earlier findings by that. */
     public Function<Finding, Explained> trial(
-            List<Finding> before, Supplier<List<Finding>> check, ToIntBiFunction<String, Integer> lines) {
-        Assumptions.of(index()).beginTrial();
-        return new Trial(index(), before, check.get(), lines)::explain;
+            List<Finding> before, Function<JavaSources, List<Finding>> check, ToIntBiFunction<String, Integer> lines) {
+        JavaSources assuming = new JavaSources(read, others, unreadable, ConfiguredModule.assumingAll(module), parser);
+        return new Trial(assuming.index(), before, check.apply(assuming), lines)::explain;
     }
 }

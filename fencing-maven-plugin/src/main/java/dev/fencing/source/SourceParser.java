@@ -62,7 +62,12 @@ final class SourceParser {
          * @param offset where the parser gave up
          * @param why what stands in the way, as the end of "cannot be parsed: …"
          */
-        record Unreadable(int offset, String why) implements Parsed {}
+        record Unreadable(int offset, String why, String fix) implements Parsed {
+
+            Unreadable(int offset, String why) {
+                this(offset, why, "Correct the syntax, or set maven.compiler.release to the file's Java version.");
+            }
+        }
     }
 
     /** What all releases since accept, but for words that became keywords. */
@@ -162,7 +167,8 @@ final class SourceParser {
                 return new Parsed.Read(first.get());
             }
             if (ParserWork.isTooMuch(CompactSource.of(file.text()))) {
-                return new Parsed.Unreadable(0, TOO_NESTED);
+                return new Parsed.Unreadable(
+                        0, TOO_NESTED, "Move the inner lambdas or anonymous classes into methods of their own.");
             }
             Optional<Parsed> refused = Optional.empty();
             for (LanguageLevel level : levels) {

@@ -29,14 +29,15 @@ public final class Assumptions {
     private final Set<Doubt> granted = new HashSet<>();
     private final Set<Reliance> reliances = new LinkedHashSet<>();
     private @Nullable Set<Doubt> ofProof;
-    private boolean isTrial;
+    private final boolean isTrial;
 
-    private Assumptions(ProgramIndex module) {
+    private Assumptions(ProgramIndex module, boolean isTrial) {
+        this.isTrial = isTrial;
         this.declared = Assumption.in(module);
     }
 
     public static Assumptions of(ProgramIndex module) {
-        return module.shared(Assumptions.class, "", () -> new Assumptions(module));
+        return module.shared(Assumptions.class, "", () -> new Assumptions(module, false));
     }
 
     public List<Assumption> declared() {
@@ -47,9 +48,11 @@ public final class Assumptions {
         return reliances;
     }
 
-    /** Grants every premise from now on. No later result for this program may be used as a verdict. */
-    public void beginTrial() {
-        isTrial = true;
+    /** Returns a new index for a trial. The program itself is unchanged, so that no verdict can rely on a trial. */
+    public static ProgramIndex grantedInCopyOf(ProgramIndex module) {
+        ProgramIndex copy = module.fresh();
+        copy.shared(Assumptions.class, "", () -> new Assumptions(copy, true));
+        return copy;
     }
 
     public boolean isTrial() {

@@ -109,7 +109,8 @@ public final class CounterCheck {
                 "worker that takes a claim",
                 EntryPoint.Status.FENCED,
                 worker.in().file().path(),
-                worker.method().span().start());
+                worker.method().span().start(),
+                false);
     }
 
     /** The runtime refuses every token for rows that do not say whose epochs they hold. */

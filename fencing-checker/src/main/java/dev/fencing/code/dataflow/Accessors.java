@@ -14,7 +14,7 @@ import dev.fencing.code.value.Entries;
 import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -107,7 +107,7 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
         Entries entries = object.entries();
         return entries.get(Names.property(call.name()))
                 .or(() -> entries.get(call.name()))
-                .filter(bound -> !(bound.source() instanceof Source.Unknown)
+                .filter(bound -> !(bound.source() instanceof Provenance.Unknown)
                         || field().filter(EpochFields.of(body.module())::holdsEpoch)
                                 .isEmpty())
                 .<Value>map(bound -> new Value.Plain(bound.source()))

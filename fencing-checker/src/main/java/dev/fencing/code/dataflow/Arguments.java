@@ -14,7 +14,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Optional;
 
@@ -103,13 +103,13 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                 Span at = evaluator
                         .bound(values.get(epoch), arguments.get(epoch).span())
                         .at();
-                Source source = values.get(epoch).origin(evaluator.written(at));
+                Provenance source = values.get(epoch).origin(evaluator.written(at));
                 if (!onlyMakesObject(callee)) {
                     // In a claim method, a ticket that is not the stored one matches no row.
                     if (!(body.place().claims() && isTicket(callee, epoch))) {
                         body.passEpoch(name, at, source);
                     }
-                } else if (source instanceof Source.Other) {
+                } else if (source instanceof Provenance.Other) {
                     body.handed().add(new MethodState.Handed(callee, epoch, at, source));
                 }
             }
@@ -136,7 +136,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
     /** A callee that receives both the epoch and a map or bean may store one in the other. */
     static void mayHoldClaim(Value value, Span at) {
         if (value instanceof Value.Keyed object) {
-            object.change(entries -> entries.put(any -> true, new SqlUse.Bound(new Source.Unknown(), at)));
+            object.change(entries -> entries.put(any -> true, new SqlUse.Bound(new Provenance.Unknown(), at)));
         }
     }
 

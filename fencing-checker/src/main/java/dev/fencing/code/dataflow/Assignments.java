@@ -10,7 +10,7 @@ import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -112,8 +112,8 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
                         new Value.Row(with(row.elements(), index.get(), stored, Value.other("an unassigned element"))));
             } else {
                 Value.Sequence before = Sequences.withoutObjects(array);
-                List<Source> front = index.isPresent() && !array.cells().isEmpty()
-                        ? with(before.front(), index.get(), stored.origin(""), new Source.Unknown())
+                List<Provenance> front = index.isPresent() && !array.cells().isEmpty()
+                        ? with(before.front(), index.get(), stored.origin(""), new Provenance.Unknown())
                         : before.front().stream()
                                 .limit(Indexes.lowest(element.index()))
                                 .toList();

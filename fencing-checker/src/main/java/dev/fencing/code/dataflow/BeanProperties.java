@@ -10,7 +10,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +31,12 @@ public record BeanProperties(ProgramIndex module) {
      * @param type the qualified name of the object's type, as far as that is known
      * @param path the property, or one of a property: {@code token.epoch}
      */
-    public Optional<Source> get(String type, String path, String written) {
+    public Optional<Provenance> get(String type, String path, String written) {
         List<String> steps = List.of(path.split("\\.", DEEP));
         String at = type;
         for (String step : steps) {
             if (Names.isToken(at)) {
-                return Optional.of(step.equals("epoch") ? new Source.Claim() : new Source.Other(written));
+                return Optional.of(step.equals("epoch") ? new Provenance.Claim() : new Provenance.Other(written));
             }
             Optional<Callee> getter = getter(at, step);
             Optional<KnownField> field = module.field(at, step);
@@ -46,14 +46,14 @@ public record BeanProperties(ProgramIndex module) {
                             && field.map(KnownField::field)
                                     .filter(EpochTypes.of(module)::isEpochColumn)
                                     .isPresent())) {
-                return Optional.of(new Source.Claim());
+                return Optional.of(new Provenance.Claim());
             }
             if (getter.isEmpty() && field.isEmpty()) {
-                return isAllKnown(at) ? Optional.empty() : Optional.of(new Source.Other(written));
+                return isAllKnown(at) ? Optional.empty() : Optional.of(new Provenance.Other(written));
             }
             at = getter.map(Callee::result).orElseGet(() -> module.typeOf(field.orElseThrow()));
         }
-        return Optional.of(Names.isToken(at) ? new Source.Claim() : new Source.Other(written));
+        return Optional.of(Names.isToken(at) ? new Provenance.Claim() : new Provenance.Other(written));
     }
 
     /** Stores a value in a field. Unless it {@code replaces} the present value, the field may hold either. */

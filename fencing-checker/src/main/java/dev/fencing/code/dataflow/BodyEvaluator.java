@@ -15,7 +15,7 @@ import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +96,7 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                 .toList();
         for (int i = 0; i < pattern.components().size(); i++) {
             if (pattern.components().get(i) instanceof Expression.TypePattern component) {
-                Optional<Source> origin = i < fields.size()
+                Optional<Provenance> origin = i < fields.size()
                         ? evaluator.property(type, fields.get(i).name(), component.name())
                         : Optional.empty();
                 match(
@@ -105,7 +105,7 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                                 .objects()
                                 .foreign(value)
                                 .or(() -> origin)
-                                .orElseGet(Source.Unknown::new)));
+                                .orElseGet(Provenance.Unknown::new)));
             }
         }
     }

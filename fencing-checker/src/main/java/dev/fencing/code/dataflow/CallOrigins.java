@@ -10,8 +10,7 @@ import dev.fencing.code.types.FreshValues;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -121,9 +120,9 @@ final class CallOrigins {
                 .isPresent();
         if (constructor.stream()
                 .flatMap(known -> known.epochs().stream())
-                .anyMatch(i -> i < arguments.size() && arguments.get(i).origin("") instanceof Source.Unknown)) {
+                .anyMatch(i -> i < arguments.size() && arguments.get(i).origin("") instanceof Provenance.Unknown)) {
             // Putting an unknown number into an object does not make it the claim's.
-            body.foreign().putIfAbsent(made, new Source.Unknown());
+            body.foreign().putIfAbsent(made, new Provenance.Unknown());
         }
         if (foreign || objects.isUnmarkedRow(type)) {
             unset(bean, type, made, foreign);
@@ -133,7 +132,7 @@ final class CallOrigins {
     /** Notes that the epoch of an object is 0 unless it has been set, or is set later. */
     void unset(Value.Bean bean, String type, Expression made, boolean always) {
         SqlUse.Bound other = new SqlUse.Bound(
-                Origins.foreign(Names.simple(type), evaluator.written(made.span())), body.seen(made.span()));
+                Provenance.foreign(Names.simple(type), evaluator.written(made.span())), body.seen(made.span()));
         if (always
                 && made instanceof Expression.New created
                 && body.callees()
@@ -146,7 +145,7 @@ final class CallOrigins {
         }
         for (String field : objects.epochFields(type)) {
             Optional<SqlUse.Bound> given = bean.entries().get(field);
-            if (given.isEmpty() || (always && given.get().source() instanceof Source.Unknown)) {
+            if (given.isEmpty() || (always && given.get().source() instanceof Provenance.Unknown)) {
                 bean.change(entries -> entries.put(field, other));
             }
         }

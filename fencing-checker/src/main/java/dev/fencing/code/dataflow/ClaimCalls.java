@@ -10,8 +10,8 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -119,7 +119,7 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     private static boolean isEpochOfMaybeToken(Expression.Call call, Value.Plain receiver) {
-        return receiver.origin() instanceof Source.Unknown
+        return receiver.origin() instanceof Provenance.Unknown
                 && call.name().equals("epoch")
                 && call.receiver().orElseThrow() instanceof Expression.Call asked
                 && isTokenGetter(asked);

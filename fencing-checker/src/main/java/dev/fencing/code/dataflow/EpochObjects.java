@@ -14,8 +14,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Entries;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -87,7 +86,7 @@ public record EpochObjects(ProgramIndex module) {
     }
 
     /** Returns the origin of a value if it is a foreign object, or a list with one. */
-    public Optional<Source> foreign(Value value) {
+    public Optional<Provenance> foreign(Value value) {
         if (!(value instanceof Value.Row row)) {
             return ofObject(value);
         }
@@ -105,38 +104,38 @@ public record EpochObjects(ProgramIndex module) {
         return Optional.empty();
     }
 
-    private Optional<Source> ofObject(Value value) {
+    private Optional<Provenance> ofObject(Value value) {
         if (value instanceof Value.Bean bean && EpochTypes.of(module).areInUse()) {
             return bean.cells().stream()
                     .flatMap(cell -> foreign(bean.entries(), cell.type()).stream())
                     .findFirst();
         }
-        return Optional.of(value.origin("")).filter(Origins::isForeign);
+        return Optional.of(value.origin("")).filter(Provenance::isForeign);
     }
 
-    private Optional<Source> foreign(Entries entries, String type) {
+    private Optional<Provenance> foreign(Entries entries, String type) {
         if (!carries(type)) {
             return Optional.empty();
         }
         List<String> own = epochFields(type);
         // An object that holds several others is foreign only if all of them are.
-        List<Optional<Source>> parts = (own.isEmpty() ? nested(type) : own)
+        List<Optional<Provenance>> parts = (own.isEmpty() ? nested(type) : own)
                 .stream()
                         .map(name -> entries.get(name)
                                 .map(SqlUse.Bound::source)
                                 .flatMap(source -> own.isEmpty()
-                                        ? Optional.of(source).filter(Origins::isForeign)
+                                        ? Optional.of(source).filter(Provenance::isForeign)
                                         : asForeign(source, type)))
                         .toList();
-        return parts.isEmpty() || parts.contains(Optional.<Source>empty()) ? Optional.empty() : parts.get(0);
+        return parts.isEmpty() || parts.contains(Optional.<Provenance>empty()) ? Optional.empty() : parts.get(0);
     }
 
     /** Returns the origin of an object that is given this epoch, if that is not the claim's. A null matches no row. */
-    static Optional<Source> asForeign(Source epoch, String type) {
-        if (!(epoch instanceof Source.Other other) || new Value.Plain(epoch).isNull()) {
+    static Optional<Provenance> asForeign(Provenance epoch, String type) {
+        if (!(epoch instanceof Provenance.Other other) || new Value.Plain(epoch).isNull()) {
             return Optional.empty();
         }
-        return Optional.of(Origins.isForeign(epoch) ? epoch : Origins.foreign(Names.simple(type), other.what()));
+        return Optional.of(epoch.isForeign() ? epoch : Provenance.foreign(Names.simple(type), other.what()));
     }
 
     List<String> nested(String type) {

@@ -16,8 +16,7 @@ import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +38,7 @@ public record EpochResults(ProgramIndex module) {
 
     private static final String CLAIM = "claim";
     private static final String FOREIGN = "foreign";
-    private static final Value GIVEN = new Value.Plain(Origins.foreign("argument", "a caller"));
+    private static final Value GIVEN = new Value.Plain(Provenance.GIVEN);
 
     /** Whether a method only hands on what a claim has returned. */
     public boolean returnsClaim(Callee callee) {
@@ -102,8 +101,8 @@ public record EpochResults(ProgramIndex module) {
     }
 
     /** Whether a value in such an evaluation comes from one of those objects. */
-    public static boolean isGiven(Source source) {
-        return Origins.isForeign(source) && ((Source.Other) source).what().endsWith(" from a caller");
+    public static boolean isGiven(Provenance source) {
+        return source.equals(Provenance.GIVEN);
     }
 
     private Set<String> summary(Callee callee, Set<Integer> foreign) {
@@ -138,7 +137,7 @@ public record EpochResults(ProgramIndex module) {
     /** An empty list holds no other epoch. */
     static boolean isClaimed(Value value) {
         return value.isClaim()
-                || (Sequences.isList(value) && Sequences.of(value).any() instanceof Source.Claim)
+                || (Sequences.isList(value) && Sequences.of(value).any() instanceof Provenance.Claim)
                 || (value instanceof Value.Row row && row.elements().stream().allMatch(EpochResults::isClaimed));
     }
 

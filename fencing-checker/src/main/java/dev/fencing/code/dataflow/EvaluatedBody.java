@@ -12,7 +12,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,20 +51,20 @@ public record EvaluatedBody(MethodState body, List<Value> results) {
         Method method = place.method().orElseThrow();
         List<Value> values = new ArrayList<>();
         for (Parameter parameter : method.parameters()) {
-            Source source = new Source.Other(parameter.name());
+            Provenance source = new Provenance.Other(parameter.name());
             if (Names.isToken(module.qualified(parameter.type(), place.in()))
                     || place.epochs().contains(values.size())) {
-                source = new Source.Claim();
+                source = new Provenance.Claim();
             } else if (new EpochObjects(module).isRow(parameter, place.in())) {
                 // Its callers are checked for what they pass, so it must have some.
                 source =
                         new Usages(module).calls(new Member(place.in(), method)).isEmpty()
-                                ? new Source.Unknown()
-                                : new Source.Claim();
+                                ? new Provenance.Unknown()
+                                : new Provenance.Claim();
             } else if (place.helper()
                     || (Permissions.of(module).mayBeEpoch(parameter, place.in())
                             && Permissions.of(module).isCheckedAtCallers(new Member(place.in(), method)))) {
-                source = new Source.Unknown();
+                source = new Provenance.Unknown();
             }
             values.add(new Value.Plain(source, Optional.empty(), Optional.of(values.size())));
         }

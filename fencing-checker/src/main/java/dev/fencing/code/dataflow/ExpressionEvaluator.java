@@ -18,8 +18,8 @@ import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -102,7 +102,7 @@ public final class ExpressionEvaluator implements Evaluator {
                     seen.equals(text.span()) ? literal : new TextExpression.Applied(literal, List.of(), seen.start()));
         } else if (expression instanceof Expression.Value value) {
             return new Value.Plain(
-                    new Source.Other(value.asWritten()), Optional.of(value.asWritten()), Optional.empty());
+                    new Provenance.Other(value.asWritten()), Optional.of(value.asWritten()), Optional.empty());
         } else if (expression instanceof Expression.Name || expression instanceof Expression.Select) {
             return new NameEvaluator(body, this).read(expression);
         } else if (expression instanceof Expression.Call call) {
@@ -308,7 +308,7 @@ public final class ExpressionEvaluator implements Evaluator {
     }
 
     @Override
-    public Optional<Source> property(String type, String path, String written) {
+    public Optional<Provenance> property(String type, String path, String written) {
         return new BeanProperties(body.module()).get(type, path, written);
     }
 

@@ -21,7 +21,7 @@ import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -75,7 +75,7 @@ public final class FieldValues {
             return cached(known)
                     .flatMap(Value::number)
                     .map(number -> new Value.Plain(
-                            new Source.Other(field.name()), Optional.of(number.toString()), Optional.empty()));
+                            new Provenance.Other(field.name()), Optional.of(number.toString()), Optional.empty()));
         }
         if (LibraryTypes.mayBeFragment(module.typeOf(known)) && cached(known).orElse(null) instanceof Fragment part) {
             return Optional.of(new Fragment(

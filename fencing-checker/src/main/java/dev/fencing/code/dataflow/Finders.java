@@ -15,7 +15,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.Expansion;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ record Finders(MethodState body) {
         if (queries.stream()
                 .filter(each -> !readsAnyEpoch(each.use()))
                 .flatMap(each -> each.use().allBound(body.module().sql()))
-                .anyMatch(each -> each.source() instanceof Source.Claim)) {
+                .anyMatch(each -> each.source() instanceof Provenance.Claim)) {
             return false;
         } else if (arguments.stream().anyMatch(Trees::isFunction) && !mapsClass) {
             return !queries.isEmpty()

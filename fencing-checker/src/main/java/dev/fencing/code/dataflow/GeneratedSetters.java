@@ -7,7 +7,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ record GeneratedSetters(MethodState body, ExpressionEvaluator evaluator) {
                                 .filter(field -> !epochs.holdsEpoch(field)
                                         && !epochs.holdsClaim(body.module().typeOf(field)))
                                 .isPresent())) {
-            body.passEpoch(type.type().name(), build.span(), new Source.Other("the builder never sets it"));
+            body.passEpoch(type.type().name(), build.span(), new Provenance.Other("the builder never sets it"));
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,8 +31,8 @@ record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObj
                     && !EpochResults.isClaimed(value)
                     && !value.isNull()
                     && !(value instanceof Value.Bean bean && bean.entries().hasClaim());
-            Optional<Source> source =
-                    objects.foreign(value).or(() -> isLost ? Optional.of(new Source.Unknown()) : Optional.empty());
+            Optional<Provenance> source =
+                    objects.foreign(value).or(() -> isLost ? Optional.of(new Provenance.Unknown()) : Optional.empty());
             if (source.isPresent() && (objects.carries(callee, i) || takesUnmarkedEpoch(callee, i))) {
                 body.handed()
                         .add(new MethodState.Handed(

@@ -16,7 +16,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -86,7 +86,7 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
             Value result = EvaluatedBody.of(body, evaluator.fields(), arguments).result();
             Optional<Value> assumed = scalar ? Objects.requireNonNull(active.remove(context)) : Optional.empty();
             Optional<Value> next = assumed.map(each -> new Value.Plain(Lattice.join(
-                    each.origin(""), result instanceof Value.Plain plain ? plain.origin() : new Source.Unknown())));
+                    each.origin(""), result instanceof Value.Plain plain ? plain.origin() : new Provenance.Unknown())));
             if (next.equals(assumed)) {
                 if (leavesStatementToCallers(caller.module(), new Member(in, method))) {
                     body.uses().removeIf(SqlUse::isUnfinished);

@@ -15,8 +15,8 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.Formats;
 import dev.fencing.text.TextExpression;
@@ -102,7 +102,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         Value result = result(call, body.types().of(call), callee, values, inside);
         // Whatever is made of a list that holds the epoch may hold it too.
         boolean mayHoldClaim = Stream.concat(receiver.stream(), values.stream()).anyMatch(Sequences::mayHoldClaim);
-        return mayHoldClaim && result.origin("") instanceof Source.Other ? Value.unknown() : result;
+        return mayHoldClaim && result.origin("") instanceof Provenance.Other ? Value.unknown() : result;
     }
 
     /** Records the epochs that a method, a generated setter or {@code super(...)} receives. */

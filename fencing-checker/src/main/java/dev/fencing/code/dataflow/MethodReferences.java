@@ -20,7 +20,7 @@ import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.Collections;
 import java.util.List;
@@ -200,7 +200,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                     callee.name(),
                     body.seen(reference.span()),
                     claim
-                            ? new Source.Claim()
+                            ? new Provenance.Claim()
                             : first.filter(each -> index == 0 && each.isForeign())
                                     .orElseGet(Value::unknown)
                                     .origin(""));

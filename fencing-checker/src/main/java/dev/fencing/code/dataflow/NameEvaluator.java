@@ -9,7 +9,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.Optional;
 
@@ -46,7 +46,7 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                 .map(Value.Bean.class::cast)
                 .flatMap(object -> object.entries().get(Trees.nameOf(name)));
         if (tracked.isPresent()
-                && (tracked.get().source() instanceof Source.Claim
+                && (tracked.get().source() instanceof Provenance.Claim
                         || body.types()
                                 .of(name)
                                 .filter(EpochTypes.of(body.module())::holdsEpoch)

@@ -10,7 +10,7 @@ import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ record OperatorEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         return isText
                 ? new Value.Text(joined)
                 : new Value.Plain(
-                        new Source.Other(evaluator.written(concatenation.span())),
+                        new Provenance.Other(evaluator.written(concatenation.span())),
                         sum.map(String::valueOf),
                         Optional.empty());
     }
@@ -94,7 +94,7 @@ record OperatorEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                 Optional<Integer> second = evaluator.read(operand).number();
                 if (operation.operator().equals("-") && operands.size() == 2) {
                     return new Value.Plain(
-                            new Source.Other(evaluator.written(operation.span())),
+                            new Provenance.Other(evaluator.written(operation.span())),
                             first.number().flatMap(left -> second.map(right -> String.valueOf(left - right))),
                             Optional.empty());
                 }
@@ -120,7 +120,7 @@ record OperatorEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                 && Value.DeclaredText.anyOf(row.elements()).isPresent()) {
             return Value.DeclaredText.anyOf(row.elements()).orElseThrow();
         }
-        boolean any = !(Sequences.withoutObjects(array).any() instanceof Source.Other);
+        boolean any = !(Sequences.withoutObjects(array).any() instanceof Provenance.Other);
         return any ? Value.unknown() : evaluator.opaque(element);
     }
 }

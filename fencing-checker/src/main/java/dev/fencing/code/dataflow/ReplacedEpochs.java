@@ -16,7 +16,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -128,7 +128,7 @@ final class ReplacedEpochs {
         return new Value.Plain(store.source()
                 .map(source -> evaluator.origins().valueOf(source).origin(""))
                 .filter(EpochResults::isGiven)
-                .orElseGet(() -> Origins.foreign(Names.simple(type), evaluator.written(code.span()))));
+                .orElseGet(() -> Provenance.foreign(Names.simple(type), evaluator.written(code.span()))));
     }
 
     private void replace(TypedBody typed, Expression code, Expression object, Value foreign) {

@@ -10,8 +10,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +66,7 @@ record ResultOrigins(
             return Optional.empty();
         }
         // A row without annotations may take its epoch from any argument.
-        boolean mayHaveOtherEpoch = arguments.stream().anyMatch(each -> each.origin("") instanceof Source.Unknown)
+        boolean mayHaveOtherEpoch = arguments.stream().anyMatch(each -> each.origin("") instanceof Provenance.Unknown)
                 && objects.isUnmarkedRow(content);
         return mayHaveOtherEpoch ? Optional.empty() : Optional.of(Value.claim());
     }
@@ -137,7 +136,7 @@ record ResultOrigins(
         String name = content.isKnown() ? Names.simple(content.name()) : "row";
         return body.place().claims()
                 ? Optional.empty()
-                : Optional.of(new Value.Plain(Origins.foreign(name, evaluator.written(call.span()))));
+                : Optional.of(new Value.Plain(Provenance.foreign(name, evaluator.written(call.span()))));
     }
 
     private StaticType resultType(Expression.Call call, Callee callee) {

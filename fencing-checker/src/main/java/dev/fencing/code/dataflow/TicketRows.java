@@ -14,7 +14,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.proof.claim.TicketQuery;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.Alternative;
@@ -68,7 +68,7 @@ record TicketRows(MethodState body, ExpressionEvaluator evaluator) {
         return EpochTypes.of(body.module()).tables().stream()
                 .flatMap(table -> TicketQuery.of(sql.tokens(), table).stream())
                 .filter(query -> use.bound(query.parameter(), query.ordinal(), Placeholders.in(sql))
-                        .filter(bound -> bound.source() instanceof Source.Claim)
+                        .filter(bound -> bound.source() instanceof Provenance.Claim)
                         .isPresent())
                 .map(TicketQuery::labels)
                 .findFirst();

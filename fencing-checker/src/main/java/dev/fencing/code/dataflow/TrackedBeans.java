@@ -24,7 +24,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Entries;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -254,8 +254,9 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
                                 .freeze(name -> isConstant(type, name))
                                 .withOthers(name -> evaluator
                                         .property(type, name, written)
-                                        .filter(source -> !claim || source instanceof Source.Claim)
-                                        .or(() -> Optional.of(claim ? new Source.Unknown() : new Source.Other(written)))
+                                        .filter(source -> !claim || source instanceof Provenance.Claim)
+                                        .or(() -> Optional.of(
+                                                claim ? new Provenance.Unknown() : new Provenance.Other(written)))
                                         .map(source -> new SqlUse.Bound(source, body.seen(made.span())))),
                         type));
     }

@@ -21,8 +21,7 @@ import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.code.value.Widening;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -240,10 +239,10 @@ final class ValueFlow implements Analysis<Store> {
         if (iterable instanceof Value.StringList list) {
             return StringListModel.element(list).orElse(Value.other(local.name()));
         }
-        Source origin = Sequences.of(iterable).any();
+        Provenance origin = Sequences.of(iterable).any();
         return Sequences.element(iterable, local.span())
                 .orElse(
-                        origin instanceof Source.Other && !Origins.isForeign(origin)
+                        origin instanceof Provenance.Other && !origin.isForeign()
                                 ? Value.other(local.name())
                                 : new Value.Plain(origin));
     }

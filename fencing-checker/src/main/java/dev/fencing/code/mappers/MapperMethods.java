@@ -17,9 +17,9 @@ import dev.fencing.code.summary.PassedConstants;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;
@@ -73,12 +73,12 @@ public final class MapperMethods {
                 rights.claims(),
                 Permissions.of(module).mustMarkClaim(known, Optional.of(method)),
                 true,
-                (name, ordinal) -> use.bound(
+                (Provenance.OfParameters) (name, ordinal) -> use.bound(
                                 name,
                                 ordinal,
                                 new Placeholders(method.parameters().size()))
                         .map(new BoundTickets(module, known, Optional.of(method))::origin)
-                        .orElseGet(Source.Unknown::new),
+                        .orElseGet(Provenance.Unknown::new),
                 Optional.of(StatementParameters.named(known, method, epochs)),
                 ClaimContext.configured(
                         module,

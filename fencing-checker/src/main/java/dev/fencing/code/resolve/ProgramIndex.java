@@ -145,6 +145,11 @@ public final class ProgramIndex {
                 types.values().stream().filter(this::claimsIn).map(Known::file).toList();
     }
 
+    /** Returns an index of the same files, which shares no result of an analysis with this one. */
+    public ProgramIndex fresh() {
+        return new ProgramIndex(files, outside, List.copyOf(mapped.values()), sql, modules, constants);
+    }
+
     /** Returns the entry of a class in a mapping file. */
     public Optional<MappedClass> mapped(String qualifiedType) {
         return Optional.ofNullable(mapped.get(qualifiedType));

@@ -9,7 +9,7 @@ import dev.fencing.code.value.BuiltStatement;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public interface Evaluator {
     }
 
     /** Returns the origin of the value that an expression has. */
-    default Source origin(Value value, Expression expression) {
+    default Provenance origin(Value value, Expression expression) {
         return value.origin(written(expression.span()));
     }
 
@@ -78,7 +78,7 @@ public interface Evaluator {
     Value orElse(Value value, Expression fallback);
 
     /** Returns the origin of a bean property, or nothing if the type has no such property. */
-    Optional<Source> property(String type, String path, String written);
+    Optional<Provenance> property(String type, String path, String written);
 
     /** Whether instances of a type hold an epoch or token. */
     boolean holdsEpoch(String type);

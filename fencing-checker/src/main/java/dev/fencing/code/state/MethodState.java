@@ -18,9 +18,9 @@ import dev.fencing.code.value.Memory;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.VariableScopes;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,13 +40,13 @@ import org.jspecify.annotations.Nullable;
 public final class MethodState {
 
     /** An argument of an epoch parameter. */
-    public record Passed(String to, Span at, Source source) {}
+    public record Passed(String to, Span at, Provenance source) {}
 
     /**
      * An argument that is wrong only if the callee presents its epoch: a foreign object, a row of unknown origin, or
      * another number than the claim's epoch from which the callee makes an object.
      */
-    public record Handed(Callee to, int position, Span at, Source source) {}
+    public record Handed(Callee to, int position, Span at, Provenance source) {}
 
     /** A call with its evaluated arguments. {@code inPlace} is set if the returned string was inlined. */
     public record EvaluatedCall(Callee callee, Span call, List<Value> arguments, List<Span> spans, boolean inPlace) {}
@@ -79,7 +79,7 @@ public final class MethodState {
     private final List<Statement> code = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
     private final Set<Handed> handed = new LinkedHashSet<>();
-    private final IdentityHashMap<Expression, Source> foreign = new IdentityHashMap<>(2);
+    private final IdentityHashMap<Expression, Provenance> foreign = new IdentityHashMap<>(2);
     private final Map<Span, Value> assumed = new HashMap<>();
     private final List<EvaluatedCall> evaluatedCalls = new ArrayList<>();
     private final Map<Callee, List<Value>> delegations = new HashMap<>();
@@ -190,7 +190,7 @@ public final class MethodState {
     }
 
     /** Records an argument that must be the claim's epoch. */
-    public void passEpoch(String to, Span at, Source source) {
+    public void passEpoch(String to, Span at, Provenance source) {
         passed.add(new Passed(to, at, source));
     }
 
@@ -285,7 +285,7 @@ public final class MethodState {
     }
 
     /** Returns the expressions whose epoch is foreign, and the objects that are made with an unknown one. */
-    public IdentityHashMap<Expression, Source> foreign() {
+    public IdentityHashMap<Expression, Provenance> foreign() {
         return foreign;
     }
 

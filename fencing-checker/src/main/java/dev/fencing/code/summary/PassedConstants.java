@@ -19,8 +19,8 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.BoundValue.Constant;
@@ -85,8 +85,8 @@ public final class PassedConstants {
             return Optional.empty();
         }
         int position = use.bound(whole.group(1), ordinal, new Placeholders(parameters.size()))
-                .map(bound -> bound.source() instanceof Bindings.Source.Other other
-                        ? parameters.stream().map(Parameter::name).toList().indexOf(other.what())
+                .map(bound -> bound.source() instanceof Provenance.Other other && !other.isForeign()
+                        ? parameters.stream().map(Parameter::name).toList().indexOf(other.code())
                         : -1)
                 .orElseGet(() -> onlyList(method));
         if (position < 0) {

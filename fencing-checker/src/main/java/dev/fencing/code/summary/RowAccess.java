@@ -2,7 +2,7 @@ package dev.fencing.code.summary;
 
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
@@ -61,7 +61,7 @@ public record RowAccess(TableName table, boolean locks, Set<String> columns, Lis
                 case KEY -> keys;
             };
             use.bound(parameter.name(), i, placeholders)
-                    .filter(bound -> !(bound.source() instanceof Source.Claim))
+                    .filter(bound -> !(bound.source() instanceof Provenance.Claim))
                     .ifPresent(bound -> spans.add(bound.at()));
         }
         // Values that are bound together, as one array, cannot be told from the key.

@@ -41,23 +41,38 @@ import java.util.stream.Stream;
 /** Lists the jobs and listeners of a program, including those that write no table, with the methods that each runs. */
 final class JobList {
 
+    /** How a job relates to its method. */
+    enum Form {
+        METHOD,
+        LOOP,
+        CALLBACK,
+        DISPATCHED;
+
+        static Form ofCode(JobCode.Kind kind) {
+            if (kind == JobCode.Kind.SCHEDULED) {
+                return CALLBACK;
+            }
+            return Start.of(kind) == Start.LOOP ? LOOP : METHOD;
+        }
+    }
+
     /**
      * A job, or all callbacks and loops that one method starts.
      *
      * @param code tells which of the method's code belongs to the job
      */
-    record Job(Member member, String kind, Protection protection, Predicate<Expression> code) {
+    record Job(Member member, Form form, String kind, Protection protection, Predicate<Expression> code) {
         boolean isLoop() {
-            return kind.equals(PathMessages.kind(Start.LOOP));
+            return form == Form.LOOP;
         }
 
         /** Whether a call of its method runs the job once, and neither schedules it nor loops for ever. */
         boolean isOneRound() {
-            return !isLoop() && !kind.equals(CALLBACK);
+            return !isLoop() && form != Form.CALLBACK;
         }
 
         boolean schedulesParameter() {
-            return kind.equals(CALLBACK)
+            return form == Form.CALLBACK
                     && member.method().parameters().stream()
                             .anyMatch(each -> BackgroundWork.isTask(Names.simple(each.type()), "run"));
         }
@@ -111,6 +126,7 @@ final class JobList {
                 .filter(callee -> !callee.isCompiled())
                 .forEach(callee -> add(new Job(
                         callee,
+                        Form.METHOD,
                         PathMessages.kind(Start.SCHEDULED),
                         protection(callee, Protection.NONE),
                         code -> true)));
@@ -140,7 +156,7 @@ final class JobList {
                                 || each.equals("FencedHandler"))
                         .findFirst()
                         .map(any -> "job"))
-                .map(kind -> new Job(member, kind, protection(member, Protection.NONE), code -> true));
+                .map(kind -> new Job(member, Form.METHOD, kind, protection(member, Protection.NONE), code -> true));
     }
 
     private Optional<Job> callbacks(Member member) {
@@ -160,6 +176,7 @@ final class JobList {
                 .findFirst()
                 .map(kind -> new Job(
                         member,
+                        Form.ofCode(kind),
                         kind == JobCode.Kind.SCHEDULED ? CALLBACK : PathMessages.kind(Start.of(kind)),
                         protection(member, Protection.NONE),
                         code -> jobCode.at(body, code).isPresent()))
@@ -225,6 +242,7 @@ final class JobList {
                 if (new Dispatch(graph).runsJob(entry, caller, link.call(), callee)) {
                     add(new Job(
                             callee,
+                            Form.DISPATCHED,
                             RUN_BY + PathMessages.name(entry),
                             protection(callee, job.protection()),
                             code -> true));
@@ -246,7 +264,7 @@ final class JobList {
     private Set<String> servicesOfDispatcher(Job job) {
         Member entry = job.member();
         return graph.module().methods().callee(entry).parameterTypes().stream()
-                .filter(type -> job.kind().startsWith(RUN_BY)
+                .filter(type -> job.form() == Form.DISPATCHED
                         && graph.module().type(type).filter(Known::isInterface).isPresent())
                 .collect(Collectors.toSet());
     }

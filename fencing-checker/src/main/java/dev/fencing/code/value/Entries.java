@@ -3,7 +3,7 @@ package dev.fencing.code.value;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse.Bound;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.Collections;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ public final class Entries {
         Optional<Bound> get(String name);
     }
 
-    private static final Bound UNKNOWN = new Bound(new Source.Unknown(), new Span(0, 0));
+    private static final Bound UNKNOWN = new Bound(new Provenance.Unknown(), new Span(0, 0));
 
     private final Map<String, Bound> values = new LinkedHashMap<>();
     private final Set<String> definite = new HashSet<>();
@@ -48,7 +48,7 @@ public final class Entries {
 
     /** Whether an entry is unknown only because the object may be one from elsewhere. */
     public static boolean isUntracked(Bound entry) {
-        return entry.source() instanceof Source.Unknown && entry.at().equals(UNKNOWN.at());
+        return entry.source() instanceof Provenance.Unknown && entry.at().equals(UNKNOWN.at());
     }
 
     public Optional<Bound> get(String name) {
@@ -62,7 +62,7 @@ public final class Entries {
         }
         Budget.spend(1 + nameless.size() + others.size());
         if (!isConstant(name)
-                && nameless.values().stream().anyMatch(each -> !(each.source() instanceof Source.Other))) {
+                && nameless.values().stream().anyMatch(each -> !(each.source() instanceof Provenance.Other))) {
             return Optional.of(UNKNOWN);
         }
         return Stream.concat(
@@ -90,14 +90,14 @@ public final class Entries {
     }
 
     public boolean hasClaim() {
-        return values.values().stream().anyMatch(each -> each.source() instanceof Source.Claim);
+        return values.values().stream().anyMatch(each -> each.source() instanceof Provenance.Claim);
     }
 
     boolean keepsClaimsIn(Entries next) {
         return values.entrySet().stream()
-                .filter(each -> each.getValue().source() instanceof Source.Claim)
+                .filter(each -> each.getValue().source() instanceof Provenance.Claim)
                 .allMatch(each -> next.get(each.getKey())
-                        .filter(now -> now.source() instanceof Source.Claim)
+                        .filter(now -> now.source() instanceof Provenance.Claim)
                         .isPresent());
     }
 
@@ -106,7 +106,7 @@ public final class Entries {
         return !hasOthers()
                 && !(values.isEmpty() && nameless.isEmpty())
                 && Stream.concat(values.values().stream(), nameless.values().stream())
-                        .allMatch(each -> each.source() instanceof Source.Claim);
+                        .allMatch(each -> each.source() instanceof Provenance.Claim);
     }
 
     /** Whether entries come from code or an object that is not tracked. */
@@ -211,7 +211,7 @@ public final class Entries {
         return edit(next -> {
             next.add(other);
             for (Entries side : List.of(this, other)) {
-                next.values.replaceAll((name, value) -> value.source() instanceof Source.Other
+                next.values.replaceAll((name, value) -> value.source() instanceof Provenance.Other
                                 && !value.source().equals(Lattice.NULL)
                         ? (side.find(name)
                                         .filter(each -> !each.or(value).equals(value))

@@ -2,8 +2,7 @@ package dev.fencing.code.value;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,30 +14,31 @@ import java.util.stream.Stream;
 /** The join of abstract values. It keeps every SQL string of either side, and proves only what both sides prove. */
 public final class Lattice {
 
-    static final Source NULL = new Source.Other("null");
-    private static final Comparator<Source> ORIGINS = Comparator.comparingInt(Lattice::rank)
-            .thenComparing(Origins::isForeign)
-            .thenComparing(origin -> origin instanceof Source.Other other ? other.what() : "");
+    static final Provenance NULL = new Provenance.Other("null");
+    private static final Comparator<Provenance> ORIGINS = Comparator.comparingInt(Lattice::rank)
+            .thenComparing(Provenance::isForeign)
+            .thenComparing(origin -> origin.foreignType().orElse(""))
+            .thenComparing(origin -> origin instanceof Provenance.Other other ? other.code() : "");
 
     private Lattice() {}
 
     /**
      * Origins form a chain: null, the claim, unknown, anything else. A null epoch matches no row, so it is harmless.
      */
-    public static Source join(Source one, Source other) {
+    public static Provenance join(Provenance one, Provenance other) {
         return ORIGINS.compare(one, other) >= 0 ? one : other;
     }
 
-    static int rank(Source origin) {
-        if (origin instanceof Source.Other) {
+    static int rank(Provenance origin) {
+        if (origin instanceof Provenance.Other) {
             return origin.equals(NULL) ? 0 : 3;
         }
-        return origin instanceof Source.Claim ? 1 : 2;
+        return origin instanceof Provenance.Claim ? 1 : 2;
     }
 
     /** Returns the origin of one of two values when the analysis, not the program, leaves open which. */
-    public static Source blur(Source one, Source other) {
-        return one.getClass() == other.getClass() ? join(one, other) : new Source.Unknown();
+    public static Provenance blur(Provenance one, Provenance other) {
+        return one.getClass() == other.getClass() ? join(one, other) : new Provenance.Unknown();
     }
 
     public static Value joinAll(Collection<Value> values, Span at) {

@@ -2,7 +2,7 @@ package dev.fencing.code.value;
 
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse.Bound;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,7 +121,7 @@ public final class PositionalBindings {
                 .toList();
         Stream<Bound> certain =
                 Stream.concat(known.stream(), Stream.ofNullable(computed.get(position))).reduce(Bound::or).stream();
-        return known.filter(each -> each.source() instanceof Source.Other)
+        return known.filter(each -> each.source() instanceof Provenance.Other)
                 .map(each -> possible.isEmpty() && !computed.containsKey(position) ? each : each.inexact())
                 .or(() -> Stream.concat(certain, possible.stream())
                         .reduce((one, other) -> new Bound(Lattice.blur(one.source(), other.source()), one.at())));

@@ -4,7 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Value.Row;
 import dev.fencing.code.value.Value.Sequence;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -50,7 +50,7 @@ public final class Sequences {
         return Stream.concat(one.stream(), other.stream()).toList();
     }
 
-    private static List<Source> bounded(List<Source> end) {
+    private static List<Provenance> bounded(List<Provenance> end) {
         return end.size() <= MAX_SIZE ? end : List.copyOf(end.subList(0, MAX_SIZE));
     }
 
@@ -64,7 +64,7 @@ public final class Sequences {
         return list instanceof Row row
                         && Value.DeclaredText.anyOf(row.elements()).isPresent()
                 ? new Row(row.elements().stream().map(Lattice::unproved).toList())
-                : new Sequence(List.of(), List.of(), new Source.Unknown(), List.of());
+                : new Sequence(List.of(), List.of(), new Provenance.Unknown(), List.of());
     }
 
     /** Reduces a list to origins, which gives up the references to the objects in it. */
@@ -76,7 +76,7 @@ public final class Sequences {
     public static Value asElement(Value value, Memory memory, Span at) {
         if (remainingRoom(value, MAX_SIZE, MAX_NESTING) < 0) {
             value.share();
-            return asElement(new Sequence(List.of(), List.of(), new Source.Unknown(), List.of()), memory, at);
+            return asElement(new Sequence(List.of(), List.of(), new Provenance.Unknown(), List.of()), memory, at);
         }
         if (!isRow(value) && !(value instanceof Value.Prepared)) {
             value.share();
@@ -148,18 +148,18 @@ public final class Sequences {
             return new Sequence(List.of(), List.of(), list.origin("a list"), List.of());
         }
         Budget.spend(row.elements().size());
-        List<Source> front = row.elements().stream()
+        List<Provenance> front = row.elements().stream()
                 .map(each -> each.origin("a list element"))
                 .toList();
-        List<Source> back = new ArrayList<>(front);
+        List<Provenance> back = new ArrayList<>(front);
         Collections.reverse(back);
         return new Sequence(front, back, front.stream().reduce(Lattice::blur).orElse(Lattice.NULL), List.of());
     }
 
     /** Returns the origin of an element, given that the list has {@code size} elements. */
-    static Source get(Sequence list, int index, int size) {
+    static Provenance get(Sequence list, int index, int size) {
         int fromEnd = size - 1 - index;
-        if (index < list.front().size() && !(list.front().get(index) instanceof Source.Unknown)) {
+        if (index < list.front().size() && !(list.front().get(index) instanceof Provenance.Unknown)) {
             return list.front().get(index);
         }
         return fromEnd >= 0 && fromEnd < list.back().size() ? list.back().get(fromEnd) : list.any();
@@ -172,7 +172,7 @@ public final class Sequences {
     }
 
     public static boolean mayHoldClaim(Value value) {
-        return isList(value) && !(of(value).any() instanceof Source.Other);
+        return isList(value) && !(of(value).any() instanceof Provenance.Other);
     }
 
     /** Returns what a callback receives from a container of the epoch, or from the rows of a batch. */

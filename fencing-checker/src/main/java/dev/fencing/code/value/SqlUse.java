@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.WriteSite.Effect;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.BoundValue;
@@ -33,9 +34,9 @@ public final class SqlUse {
      * @param exact whether no other statement may bind the parameter
      * @param constant the value, if every path binds the same constant
      */
-    public record Bound(Bindings.Source source, Span at, boolean exact, Optional<BoundValue.Constant> constant) {
+    public record Bound(Provenance source, Span at, boolean exact, Optional<BoundValue.Constant> constant) {
 
-        public Bound(Bindings.Source source, Span at) {
+        public Bound(Provenance source, Span at) {
             this(source, at, false, Optional.empty());
         }
 
@@ -45,7 +46,7 @@ public final class SqlUse {
         }
 
         public Bound unproved() {
-            return or(new Bound(new Bindings.Source.Unknown(), at));
+            return or(new Bound(new Provenance.Unknown(), at));
         }
 
         /** Joins two bindings. Of two that are equally wrong, the later one in the source is reported. */
@@ -207,7 +208,7 @@ public final class SqlUse {
         // A library may read a parameter source only now.
         sources.forEach((source, prefix) -> source.entries().all().forEach((name, value) -> {
             if (named.find(prefix + name)
-                    .map(bound -> bound.source() instanceof Bindings.Source.Claim)
+                    .map(bound -> bound.source() instanceof Provenance.Claim)
                     .orElse(true)) {
                 bind(prefix + name, value);
             } else if (named.get(prefix + name)
@@ -233,7 +234,7 @@ public final class SqlUse {
         if (values.hasOthers()) {
             rebinding.open();
             mayRebind(name -> values.find(name)
-                    .filter(other -> !(other.source() instanceof Bindings.Source.Claim))
+                    .filter(other -> !(other.source() instanceof Provenance.Claim))
                     .isPresent());
         }
         named = named.merge(values);
@@ -356,7 +357,7 @@ public final class SqlUse {
         if (!rows.isEmpty()) {
             return rows.stream()
                     .map(row -> row.bound(written, ordinal, parameters)
-                            .orElseGet(() -> new Bound(new Bindings.Source.Unknown(), at)))
+                            .orElseGet(() -> new Bound(new Provenance.Unknown(), at)))
                     .reduce(Bound::or);
         }
         // An expression may call an accessor instead of naming a property: :#{#token.epoch()}

@@ -4,8 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;
@@ -144,14 +143,15 @@ public sealed interface Value {
     }
 
     /** A list of unknown length: the origins of its first elements, of its last ones in reverse, and of any element. */
-    record Sequence(List<Source> front, List<Source> back, Source any, List<Variable> cells) implements Value {
+    record Sequence(List<Provenance> front, List<Provenance> back, Provenance any, List<Variable> cells)
+            implements Value {
         @Override
         public Value in(List<Variable> heap) {
             return new Sequence(front, back, any, heap);
         }
 
         @Override
-        public Source origin(String written) {
+        public Provenance origin(String written) {
             return any;
         }
     }
@@ -296,11 +296,11 @@ public sealed interface Value {
 
         /** Returns the origin of its only parameter. A column is never the epoch. */
         @Override
-        public Source origin(String written) {
+        public Provenance origin(String written) {
             if (bound.isEmpty()) {
-                return Expansion.only(text).isPresent() ? new Source.Other(written) : new Source.Unknown();
+                return Expansion.only(text).isPresent() ? new Provenance.Other(written) : new Provenance.Unknown();
             }
-            return bound.size() == 1 ? bound.values().iterator().next().source() : new Source.Unknown();
+            return bound.size() == 1 ? bound.values().iterator().next().source() : new Provenance.Unknown();
         }
 
         public Fragment unqualified() {
@@ -315,13 +315,13 @@ public sealed interface Value {
      * @param parameter its index, if it is a parameter of the method
      * @param passed where it was passed to the inlined callee
      */
-    record Plain(Source origin, Optional<String> literal, Optional<Integer> parameter, Optional<Argument> passed)
+    record Plain(Provenance origin, Optional<String> literal, Optional<Integer> parameter, Optional<Argument> passed)
             implements Value {
-        public Plain(Source origin) {
+        public Plain(Provenance origin) {
             this(origin, Optional.empty(), Optional.empty());
         }
 
-        public Plain(Source origin, Optional<String> literal, Optional<Integer> parameter) {
+        public Plain(Provenance origin, Optional<String> literal, Optional<Integer> parameter) {
             this(origin, literal, parameter, Optional.empty());
         }
 
@@ -353,30 +353,30 @@ public sealed interface Value {
         }
 
         @Override
-        public Source origin(String written) {
-            return new Source.Unknown();
+        public Provenance origin(String written) {
+            return new Provenance.Unknown();
         }
     }
 
     static Value unknown() {
-        return new Plain(new Source.Unknown());
+        return new Plain(new Provenance.Unknown());
     }
 
     static Value nothing() {
-        return new Plain(new Source.Other("null"), Optional.of("null"), Optional.empty());
+        return new Plain(new Provenance.Other("null"), Optional.of("null"), Optional.empty());
     }
 
     static Value other(String what) {
-        return new Plain(new Source.Other(what));
+        return new Plain(new Provenance.Other(what));
     }
 
     static Value number(int number) {
         String written = String.valueOf(number);
-        return new Plain(new Source.Other(written), Optional.of(written), Optional.empty());
+        return new Plain(new Provenance.Other(written), Optional.of(written), Optional.empty());
     }
 
     static Value claim() {
-        return new Plain(new Source.Claim());
+        return new Plain(new Provenance.Claim());
     }
 
     /** Returns its value if it is a small constant, such as an index. */
@@ -397,12 +397,12 @@ public sealed interface Value {
 
     /** Whether it is the epoch of the claim, or the token that holds it. */
     default boolean isClaim() {
-        return this instanceof Plain plain && plain.origin() instanceof Source.Claim;
+        return this instanceof Plain plain && plain.origin() instanceof Provenance.Claim;
     }
 
     /** Whether it is an object whose epoch no claim has returned, a container of such objects, or that epoch. */
     default boolean isForeign() {
-        return this instanceof Plain plain && Origins.isForeign(plain.origin());
+        return this instanceof Plain plain && plain.origin().isForeign();
     }
 
     /**
@@ -431,11 +431,11 @@ public sealed interface Value {
     }
 
     /** Returns its origin when it is bound as an epoch. */
-    default Source origin(String written) {
+    default Provenance origin(String written) {
         if (this instanceof Plain plain) {
             return plain.origin();
         }
-        return this instanceof Named || this instanceof Row ? new Source.Unknown() : new Source.Other(written);
+        return this instanceof Named || this instanceof Row ? new Provenance.Unknown() : new Provenance.Other(written);
     }
 
     default boolean isNull() {

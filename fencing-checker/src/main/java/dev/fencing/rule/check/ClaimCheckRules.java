@@ -84,7 +84,8 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
         Optional<Reason> problem = result instanceof ClaimCheck.Checked checked
                 ? bindings.other(checked.uses())
                         .map(value -> Reason.Kind.BOUND_TO_OTHER.saying(
-                                "its claim check is bound to " + value + ", not to the claim's epoch", value))
+                                "its claim check is bound to " + value.what() + ", not to the claim's epoch",
+                                value.toString()))
                 : Optional.of(flawOf(result));
         return problem.filter(any -> declarations.claims().isEmpty()
                         || !declared.isTopLevel()

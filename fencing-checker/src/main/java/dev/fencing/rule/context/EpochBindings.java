@@ -55,13 +55,13 @@ public final class EpochBindings {
     }
 
     /**
-     * If one of these epoch parameters is bound to a value that is known not to be the claim's epoch, returns the Java
-     * source of the first such value, such as {@code System.nanoTime()}.
+     * If one of these epoch parameters is bound to a value that is known not to be the claim's epoch, returns the first
+     * such value.
      */
-    public Optional<String> other(List<EpochUse> uses) {
+    public Optional<Provenance.Other> other(List<EpochUse> uses) {
         for (EpochUse use : uses) {
-            if (source(use) instanceof Bindings.Source.Other other) {
-                return Optional.of(other.what());
+            if (source(use) instanceof Provenance.Other other) {
+                return Optional.of(other);
             }
         }
         return Optional.empty();
@@ -74,7 +74,7 @@ public final class EpochBindings {
     public boolean storesClaim(List<EpochUse> uses) {
         boolean stored = false;
         for (EpochUse use : uses) {
-            if (!(source(use) instanceof Bindings.Source.Claim)) {
+            if (!(source(use) instanceof Provenance.Claim)) {
                 return false;
             }
             stored |= use.role() == EpochUse.Role.STORED;
@@ -84,13 +84,11 @@ public final class EpochBindings {
 
     /** Returns these bindings for a comparison with a claim table, which may be one of its ticket. */
     public EpochBindings withTickets() {
-        return new EpochBindings(
-                (name, ordinal) -> {
-                    Bindings.Source source = bindings.boundTo(name, ordinal);
-                    return source.equals(Origins.TICKET) ? new Bindings.Source.Claim() : source;
-                },
-                sql,
-                ofMapper);
+        Provenance.OfParameters withTickets = (name, ordinal) -> {
+            Provenance source = Provenance.in(bindings, name, ordinal);
+            return source.equals(Provenance.TICKET) ? new Provenance.Claim() : source;
+        };
+        return new EpochBindings(withTickets, sql, ofMapper);
     }
 
     /**
@@ -98,12 +96,12 @@ public final class EpochBindings {
      * class holds it in the property that maps to the column.
      */
     public boolean isEpochOfObject(Token parameter, String column) {
-        Bindings.Source source = source(new EpochUse(parameter, EpochUse.Role.STORED));
-        return source instanceof Bindings.Source.Claim
-                || Origins.isForeign(source)
+        Provenance source = source(new EpochUse(parameter, EpochUse.Role.STORED));
+        return source instanceof Provenance.Claim
+                || source.isForeign()
                 || (ofMapper
-                        && source instanceof Bindings.Source.Other other
-                        && other.what()
+                        && source instanceof Provenance.Other other
+                        && other.code()
                                 .replace("_", "")
                                 .toLowerCase(Locale.ROOT)
                                 .endsWith("." + column.replace("_", "")));
@@ -114,16 +112,16 @@ public final class EpochBindings {
                 .flatMap(ordinal -> context.values().boundTo(parameter.value(), ordinal));
     }
 
-    private Bindings.Source source(EpochUse use) {
+    private Provenance source(EpochUse use) {
         Integer ordinal = ordinals().get(use.token().start());
         if (ordinal != null
                 && ofMapper
                 && sql.orElseThrow().text().chars().charAt(use.token().start()) == ':') {
-            return new Bindings.Source.Other(":" + use.token().value());
+            return new Provenance.Other(":" + use.token().value());
         }
         return ordinal == null
-                ? new Bindings.Source.Unknown()
-                : bindings.boundTo(use.token().value(), ordinal);
+                ? new Provenance.Unknown()
+                : Provenance.in(bindings, use.token().value(), ordinal);
     }
 
     private Map<Integer, Integer> ordinals() {

@@ -1,9 +1,10 @@
 package dev.fencing.rule.message;
 
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,9 @@ public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullS
     private record Code(String java, String kotlin) implements Part {}
 
     private record Epoch() implements Part {}
+
+    /** Begins the next part of the {@link Fix}. */
+    private record Line(Fix.Caller caller) implements Part {}
 
     public Advice {
         parts = List.copyOf(parts);
@@ -66,7 +70,11 @@ public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullS
 
     /** Appends other advice on a new line. Each keeps its epoch parameter and its full stop. */
     public Advice appendLine(Advice other) {
-        return filled().append("\n").append(other.filled());
+        return appendLine(Fix.Caller.ANY, other);
+    }
+
+    Advice appendLine(Fix.Caller caller, Advice other) {
+        return filled().with(Stream.of(new Line(caller))).append(other.filled());
     }
 
     public Advice as(FixKind other) {
@@ -86,11 +94,26 @@ public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullS
     }
 
     public String text(Language language) {
-        return filled().parts.stream()
-                .map(part -> part instanceof Code code
-                        ? language == Language.JAVA ? code.java() : code.kotlin()
-                        : ((Text) part).text())
-                .collect(Collectors.joining());
+        return in(language).text();
+    }
+
+    Fix in(Language language) {
+        List<Fix.Part> lines = new ArrayList<>();
+        Fix.Caller caller = Fix.Caller.ANY;
+        StringBuilder text = new StringBuilder();
+        for (Part part : filled().parts) {
+            if (part instanceof Line next) {
+                lines.add(new Fix.Part(caller, text.toString()));
+                caller = next.caller();
+                text.setLength(0);
+            } else if (part instanceof Code code) {
+                text.append(language == Language.JAVA ? code.java() : code.kotlin());
+            } else {
+                text.append(((Text) part).text());
+            }
+        }
+        lines.add(new Fix.Part(caller, text.toString()));
+        return new Fix(List.copyOf(lines), List.of());
     }
 
     private Advice withKey(String other) {

@@ -4,6 +4,7 @@ import dev.fencing.proof.Reason;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
@@ -200,14 +201,14 @@ public final class ClaimMessages {
     }
 
     /** Reports a write that binds {@code what}, a Java value that is not an epoch, to the epoch column. */
-    public static Diagnostic storesOther(ClaimTable table, String what, Wording wording) {
+    public static Diagnostic storesOther(ClaimTable table, Provenance.Other value, Wording wording) {
         return Diagnostic.of(
                         Rule.UnfencedClaim,
                         "This statement sets " + table.name() + "." + wording.column(table.epochColumn()) + " to "
-                                + what + ", so an epoch may be issued twice.",
+                                + value.what() + ", so an epoch may be issued twice.",
                         "Leave " + wording.column(table.epochColumn())
                                 + " out of the SET list: only a claim changes it.")
-                .keyed("stores", what);
+                .keyed("stores", value);
     }
 
     public static Diagnostic claimOutside(ClaimTable table, Optional<InterfaceMethod> method, Wording wording) {

@@ -2,6 +2,7 @@ package dev.fencing.rule.message;
 
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Rule;
@@ -72,7 +73,11 @@ public record Diagnostic(
     }
 
     Diagnostic withAlternative(Advice alternative) {
-        return new Diagnostic(rule, message, advice.appendLine(alternative), edits, isSummary, order, key);
+        return withAlternative(Fix.Caller.ANY, alternative);
+    }
+
+    Diagnostic withAlternative(Fix.Caller caller, Advice alternative) {
+        return new Diagnostic(rule, message, advice.appendLine(caller, alternative), edits, isSummary, order, key);
     }
 
     public Diagnostic fixedBy(FixKind kind) {
@@ -90,15 +95,8 @@ public record Diagnostic(
 
     /** Returns the finding for a range of a file. */
     public Finding at(String path, int start, int end, Optional<TableName> table) {
-        return new Finding(
-                        rule,
-                        path,
-                        start,
-                        end,
-                        table.map(TableName::toString),
-                        message,
-                        Optional.of(advice.text(Language.of(path))),
-                        edits)
+        return new Finding(rule, path, start, end, table.map(TableName::toString), message, Optional.empty(), edits)
+                .advising(advice.in(Language.of(path)))
                 .fixedBy(advice.kind())
                 .shownBy(order)
                 .ofVariants(VariantKey.of(key, advice.key()));

@@ -7,6 +7,7 @@ import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.DeclaredTable;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -29,8 +30,8 @@ public final class Messages {
     public static Diagnostic unparsable(String kind, TableName table, Write.Unreadable write, Wording wording) {
         return Diagnostic.of(
                         Rule.UnparsableSql,
-                        "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + write.why()
-                                + ".",
+                        "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: "
+                                + write.why().text() + ".",
                         Advice.of("Correct the statement.")
                                 .as(write.isIncomplete() ? FixKind.COMPLETE_STATEMENT : FixKind.OTHER))
                 .keyed("unparsable", kind, write.why());
@@ -242,22 +243,22 @@ public final class Messages {
                 .keyed(kind, reason.key());
     }
 
-    public static Diagnostic boundToOther(String kind, TableName table, String value, Wording wording) {
+    public static Diagnostic boundToOther(String kind, TableName table, Provenance.Other value, Wording wording) {
         // No Java expression starts with a colon: this is a parameter that nothing is bound to.
-        if (value.startsWith(":")) {
+        if (value.code().startsWith(":")) {
             return Diagnostic.of(
                             Rule.EpochNotFromClaim,
-                            "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is " + value
-                                    + ", which MyBatis does not bind.",
-                            Advice.of("Write it as #{" + value.substring(1) + "}, or in iBATIS as #"
-                                            + value.substring(1) + "#.")
+                            "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is "
+                                    + value.what() + ", which MyBatis does not bind.",
+                            Advice.of("Write it as #{" + value.code().substring(1) + "}, or in iBATIS as #"
+                                            + value.code().substring(1) + "#.")
                                     .keyed("respell", value))
                     .keyed("bound", kind, value);
         }
         return Diagnostic.of(
                         Rule.EpochNotFromClaim,
-                        "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is bound to " + value
-                                + ", which is not the claim's token.",
+                        "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is bound to "
+                                + value.what() + ", which is not the claim's token.",
                         Advice.of("Bind the claim's token: ")
                                 .append(EPOCH_PARAMETER)
                                 .append(".")
@@ -303,10 +304,11 @@ public final class Messages {
                         + " the workers that write "
                         + table
                         + " while it runs, and add this comment "
-                        + AllowanceSyntax.withPosition(origin.commentStyle(), table)
-                        + (migration
-                                ? "\nIf the migration is already applied, leave it unchanged and add the finding to the baseline."
-                                : "\n" + SwitchedOff.EVERY_CALLER))
+                        + AllowanceSyntax.withPosition(origin.commentStyle(), table))
+                .appendLine(Advice.of(
+                        migration
+                                ? "If the migration is already applied, leave it unchanged and add the finding to the baseline."
+                                : SwitchedOff.EVERY_CALLER))
                 .as(FixKind.ALLOW_WRITE);
     }
 

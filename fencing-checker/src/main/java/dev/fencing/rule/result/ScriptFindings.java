@@ -2,6 +2,7 @@ package dev.fencing.rule.result;
 
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.parse.ParsedScript;
@@ -35,7 +36,7 @@ public final class ScriptFindings {
     private CheckResult build(List<PendingResult> results, Exemptions exemptions) {
         List<Finding> findings = new ArrayList<>(exemptions.findings());
         List<WriteSite> sites = new ArrayList<>();
-        IdentityHashMap<Diagnostic, Integer> summaryIndexes = new IdentityHashMap<>();
+        IdentityHashMap<Rule, Integer> summaryIndexes = new IdentityHashMap<>();
         for (PendingResult result : results) {
             Optional<String> allowedBecause =
                     Optional.ofNullable(exemptions.allowed().get(result));
@@ -44,7 +45,7 @@ public final class ScriptFindings {
                     && !exemptions.replaced().contains(result)) {
                 Diagnostic diagnostic = result.diagnostic().orElseThrow();
                 Integer summary =
-                        diagnostic.isSummary() ? summaryIndexes.putIfAbsent(diagnostic, findings.size()) : null;
+                        diagnostic.isSummary() ? summaryIndexes.putIfAbsent(diagnostic.rule(), findings.size()) : null;
                 if (summary == null) {
                     findings.add(finding(result));
                 } else {

@@ -86,7 +86,7 @@ public sealed interface BooleanExpression {
      *
      * @param why the reason to report if the condition is malformed or unsafe, and not merely unsupported
      */
-    record Opaque(Tokens tokens, Optional<String> why) implements BooleanExpression {}
+    record Opaque(Tokens tokens, Optional<SyntaxFault> why) implements BooleanExpression {}
 
     /** A comparison operator. */
     enum Operator {

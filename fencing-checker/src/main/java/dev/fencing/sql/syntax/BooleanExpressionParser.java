@@ -24,7 +24,7 @@ record BooleanExpressionParser(TokenCursor tokens, boolean pipesMayBeOr) {
     BooleanExpression parse() {
         return tokens.isBalanced()
                 ? or(0, tokens.size(), 0)
-                : new BooleanExpression.Opaque(tokens.tokens(), Optional.of("its parentheses do not match"));
+                : new BooleanExpression.Opaque(tokens.tokens(), Optional.of(SyntaxFault.UNMATCHED_PARENTHESES));
     }
 
     List<Tokens> conjuncts() {
@@ -56,7 +56,7 @@ record BooleanExpressionParser(TokenCursor tokens, boolean pipesMayBeOr) {
 
     private BooleanExpression or(int from, int to, int depth) {
         if (mayInjectOr(from, to)) {
-            return opaque(from, to, "a dynamic part of its condition is not in parentheses and may contain an OR");
+            return opaque(from, to, SyntaxFault.DYNAMIC_CONDITION);
         }
         boolean certain = true;
         List<BooleanExpression> parts = new ArrayList<>();
@@ -309,7 +309,7 @@ record BooleanExpressionParser(TokenCursor tokens, boolean pipesMayBeOr) {
         return new BooleanExpression.Opaque(tokens.part(Math.min(from, to), to), Optional.empty());
     }
 
-    private BooleanExpression opaque(int from, int to, String why) {
+    private BooleanExpression opaque(int from, int to, SyntaxFault why) {
         return new BooleanExpression.Opaque(tokens.part(from, to), Optional.of(why));
     }
 }

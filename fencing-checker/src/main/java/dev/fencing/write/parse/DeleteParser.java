@@ -4,6 +4,7 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.SyntaxFault;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
@@ -91,11 +92,11 @@ final class DeleteParser {
             item.alias()
                     .or(() -> item.table().flatMap(TableNames.Found::simple))
                     .ifPresent(resolved::add);
-            item.table().ifPresent(table -> context.unreadable(verb, end, table, JoinedTables.TOO_MANY));
+            item.table().ifPresent(table -> context.unreadable(verb, end, table, SyntaxFault.TOO_MANY_TABLES));
         }
         list.stream()
                 .filter(name -> name.simple().filter(resolved::contains).isEmpty())
-                .forEach(name -> context.unreadable(verb, end, name, JoinedTables.TOO_MANY));
+                .forEach(name -> context.unreadable(verb, end, name, SyntaxFault.TOO_MANY_TABLES));
     }
 
     /**

@@ -23,9 +23,6 @@ record JoinedTables(List<Item> items, int end) {
      */
     static final int MAX_TARGETS = Limit.WRITTEN_TABLES.value();
 
-    /** The reason reported for a statement that writes more than {@link #MAX_TARGETS} tables. */
-    static final String TOO_MANY = "it exceeds the limit of " + Limit.WRITTEN_TABLES.description();
-
     JoinedTables {
         items = List.copyOf(items);
     }

@@ -1,8 +1,8 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.Verbs;
+import dev.fencing.sql.syntax.SyntaxFault;
 import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Write;
 import java.util.Optional;
 
 /**
@@ -39,8 +39,8 @@ final class MalformedWrites {
                 end,
                 named,
                 IncompleteWrites.lacksClause(code, verb, named.end(), end)
-                        ? Write.Unreadable.INCOMPLETE
-                        : "unrecognised syntax after the table name"));
+                        ? SyntaxFault.INCOMPLETE
+                        : SyntaxFault.UNKNOWN_SYNTAX));
         return table.isPresent();
     }
 

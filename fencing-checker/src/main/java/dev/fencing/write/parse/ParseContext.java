@@ -10,6 +10,7 @@ import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.script.Batch;
 import dev.fencing.sql.syntax.FromClause;
 import dev.fencing.sql.syntax.Keywords;
+import dev.fencing.sql.syntax.SyntaxFault;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.sql.syntax.WithClause.CommonTable;
 import dev.fencing.write.NestedSql;
@@ -197,7 +198,7 @@ final class ParseContext {
     }
 
     /** Adds a write whose statement cannot be parsed. */
-    void unreadable(int verb, int end, TableNames.Found table, String why) {
+    void unreadable(int verb, int end, TableNames.Found table, SyntaxFault why) {
         add(new Write.Unreadable(code.part(verb, end), writeScope, target(table, Optional.empty()), why));
     }
 
@@ -282,7 +283,7 @@ final class ParseContext {
      */
     boolean reportIfUnterminated(int verb, int end, TableNames.Found table) {
         if (end == code.size() && end > verb && code.isKind(end - 1, TokenKind.UNTERMINATED)) {
-            unreadable(verb, end, table, "it has an unterminated string, quoted name or comment");
+            unreadable(verb, end, table, SyntaxFault.UNTERMINATED_TEXT);
             return true;
         }
         if (verb > lastUnclosed) {
@@ -293,7 +294,7 @@ final class ParseContext {
             // Either every parenthesis is closed, or a hole (text computed at run time) may supply the missing one.
             return false;
         }
-        unreadable(verb, end, table, "it has an unclosed parenthesis");
+        unreadable(verb, end, table, SyntaxFault.UNCLOSED_PARENTHESIS);
         return true;
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.Verbs;
+import dev.fencing.sql.syntax.SyntaxFault;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
@@ -86,7 +87,6 @@ final class UnterminatedText {
         Token verb = new Token(TokenKind.WORD, verbs.start(), verbs.end(), verbs.group());
         Tokens at = new Tokens(tokens.text(), List.of(verb));
         Target target = new Target(new Target.Name.Known(table), Optional.empty(), at);
-        context.add(
-                new Write.Unreadable(at, context.writeScope(), target, "unterminated string, quoted name or comment"));
+        context.add(new Write.Unreadable(at, context.writeScope(), target, SyntaxFault.IN_UNTERMINATED_TEXT));
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.write.parse;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Keywords;
+import dev.fencing.sql.syntax.SyntaxFault;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
@@ -51,7 +52,7 @@ final class UpdateParser {
         List<JoinedTables.Item> tables = targets.tables();
         if (tables.size() > JoinedTables.MAX_TARGETS) {
             tables.forEach(
-                    item -> item.table().ifPresent(t -> context.unreadable(verb, end, t, JoinedTables.TOO_MANY)));
+                    item -> item.table().ifPresent(t -> context.unreadable(verb, end, t, SyntaxFault.TOO_MANY_TABLES)));
             return true;
         }
         int from = code.indexOf(afterSet, end, "FROM");

@@ -93,7 +93,11 @@ final class InputAccount {
         Stream<Input> included = Stream.of(
                         inputs.analysed().stream().map(path -> new Input(path, Status.ANALYSED, "")),
                         inputs.excluded().entrySet().stream()
-                                .map(entry -> new Input(entry.getKey(), Status.EXCLUDED, entry.getValue())),
+                                .map(entry -> new Input(
+                                        entry.getKey(),
+                                        Status.EXCLUDED,
+                                        entry.getValue().reason(),
+                                        entry.getValue().wasRead())),
                         unread.stream().map(part -> new Input(part.path(), Status.UNREAD, part.reason())),
                         inAnalysis)
                 .flatMap(each -> each)

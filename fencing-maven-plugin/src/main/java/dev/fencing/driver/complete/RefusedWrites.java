@@ -16,6 +16,7 @@ import dev.fencing.input.flyway.FlywayLayout;
 import dev.fencing.migration.PlainScriptTarget;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.result.Results;
@@ -124,17 +125,18 @@ public record RefusedWrites(
     }
 
     private Finding completeFix(Finding finding) {
-        return Optional.ofNullable(ofErrors.get(finding.path()))
-                .filter(any -> finding.fixKind() == FixKind.ALLOW_WRITE)
-                .map(byStart -> byStart.floorEntry(finding.start()))
+        NavigableMap<Integer, List<Refused>> byStart = ofErrors.get(finding.path());
+        if (byStart == null || finding.fixKind() != FixKind.ALLOW_WRITE) {
+            return finding;
+        }
+        // The last part is a remark for a write that can already run.
+        Fix allowance = finding.fix().withoutLastPart();
+        return Optional.ofNullable(byStart.floorEntry(finding.start()))
                 .map(Map.Entry::getValue)
                 .filter(same ->
                         same.stream().anyMatch(each -> finding.start() < Math.max(each.start() + 1, each.end())))
-                .map(same -> finding.saying(
-                        finding.message(),
-                        // The last line is a remark for a write that can already run.
-                        finding.remedy().orElseThrow().replaceFirst("\n.*\\z", "")
-                                + "\nThe guards would still refuse it. " + Refused.remedy(same, false)))
+                .map(same -> "The guards would still refuse it. " + Refused.remedy(same, false))
+                .map(step -> finding.withFix(FixKind.OTHER, allowance.and(Fix.Caller.ANY, step)))
                 .orElse(finding);
     }
 

@@ -37,7 +37,12 @@ final class KotlinComments {
             Pattern.compile("(?m)^[ \\t]*+//[ \\t]*+fencing:allow-file[ \\t]++(\\S++)[ \\t]++because[ \\t]++(\\S.*+)");
 
     /** A range in which a rule or a table is not reported. */
-    private record Region(int start, int end, BiPredicate<String, String> ruleAndTable, String reason) {}
+    private record Region(int start, int end, BiPredicate<String, String> ruleAndTable, Optional<String> allowance) {
+
+        String reason() {
+            return allowance.orElse("@Suppress");
+        }
+    }
 
     private final Map<String, List<Region>> regions = new HashMap<>();
     private final CheckResult ofStrings;
@@ -66,7 +71,7 @@ final class KotlinComments {
                                     found.group(2) == null ? endOfDeclaration(text, found) : text.length(),
                                     (rule, table) -> found.group(3).contains('"' + rule + '"')
                                             || found.group(3).contains("\"all\""),
-                                    "@Suppress")));
+                                    Optional.empty())));
             ALLOW_FILE
                     .matcher(text)
                     .results()
@@ -76,7 +81,7 @@ final class KotlinComments {
                                     0,
                                     text.length(),
                                     (rule, table) -> table.equalsIgnoreCase(found.group(1)),
-                                    found.group(2).strip())));
+                                    Optional.of(found.group(2).strip()))));
             for (WriteSite site : ofStrings.sites()) {
                 if (site.path().equals(path) && site.status() == WriteSite.Status.ALLOWED) {
                     stringAt(path, site.start())
@@ -86,7 +91,7 @@ final class KotlinComments {
                                             text.lastIndexOf('\n', site.start()),
                                             end(string),
                                             (rule, table) -> table.equals(site.table()),
-                                            site.note())));
+                                            Optional.of(site.note()))));
                 }
             }
         }
@@ -131,7 +136,7 @@ final class KotlinComments {
                                             .get(write.calls().size() - 1)
                                             .at();
                                     return region(at.path(), at.start(), "", write.table())
-                                            .filter(found -> !found.reason().equals("@Suppress"))
+                                            .flatMap(Region::allowance)
                                             .isPresent();
                                 }))
                         .isPresent();

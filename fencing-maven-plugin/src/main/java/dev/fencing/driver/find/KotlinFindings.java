@@ -73,7 +73,8 @@ public final class KotlinFindings {
                 entry.kind(),
                 entry.status(),
                 entry.path(),
-                start(entry.path(), entry.start()));
+                start(entry.path(), entry.start()),
+                entry.isRequest());
     }
 
     private static Finding merged(Finding one, Finding other) {

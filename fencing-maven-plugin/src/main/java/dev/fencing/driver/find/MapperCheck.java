@@ -1,7 +1,6 @@
 package dev.fencing.driver.find;
 
 import dev.fencing.input.mybatis.MapperStatement;
-import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.CodeSummary;
@@ -17,6 +16,7 @@ import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.rule.result.Results;
@@ -272,9 +272,9 @@ final class MapperCheck {
      * to a parameter of the method, reports {@code UnverifiableEpoch}.
      */
     private CheckResult checkWithMethod(MapperStatement statement, ParsedSql variant, JavaPlace method) {
-        List<Bindings.Source> epochs = new ArrayList<>();
-        Bindings recorded = (name, ordinal) -> {
-            Bindings.Source source = method.bindings().boundTo(name, ordinal);
+        List<Provenance> epochs = new ArrayList<>();
+        Provenance.OfParameters recorded = (name, ordinal) -> {
+            Provenance source = Provenance.in(method.bindings(), name, ordinal);
             epochs.add(source);
             return source;
         };
@@ -287,7 +287,7 @@ final class MapperCheck {
                 method.method(),
                 method.context());
         CheckResult found = checkVariant(statement, variant, Optional.of(place));
-        return UnprovedWrites.looksFenced(found) && epochs.contains(new Bindings.Source.Unknown())
+        return UnprovedWrites.looksFenced(found) && epochs.contains(new Provenance.Unknown())
                 ? UnprovedWrites.unknownEpoch(found, "Use the name of the mapper method's @FencingEpoch parameter.")
                 : found;
     }

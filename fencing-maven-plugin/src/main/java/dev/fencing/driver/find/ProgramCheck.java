@@ -75,6 +75,15 @@ public final class ProgramCheck {
         this.progress = progress;
     }
 
+    private ProgramCheck(ProgramCheck first, JavaSources sources) {
+        this.program = first.program;
+        this.group = first.group;
+        this.sources = sources;
+        this.declarations = first.declarations;
+        this.today = first.today;
+        this.progress = first.progress;
+    }
+
     /** If several programs use the claim tables of one database, collects the statements of them all. */
     public static Optional<Protocols> sharedProtocols(Build build, String group, LocalDate today, Progress progress) {
         List<Program> programs = build.programs().stream()
@@ -93,6 +102,11 @@ public final class ProgramCheck {
         }
         protocols.settle();
         return Optional.of(protocols);
+    }
+
+    /** Checks a program whose claim tables may be shared with others. */
+    public Map<LoadedModule, Found> run(Optional<Protocols> shared) {
+        return shared.isPresent() ? run(shared.get()) : run();
     }
 
     /** Checks a program that has all statements of its claim tables. */
@@ -149,11 +163,11 @@ public final class ProgramCheck {
                 .toList();
     }
 
-    /** Checks the program a last time, with every premise granted. */
+    /** Checks the program again, with every premise granted. */
     Function<Finding, Explained> trial(List<Finding> before, Optional<Protocols> shared) {
         return sources.trial(
                 before,
-                () -> findings(shared.map(this::run).orElseGet(this::run)),
+                assuming -> findings(new ProgramCheck(this, assuming).run(shared)),
                 new ProtocolView(program, group)::line);
     }
 
@@ -215,7 +229,7 @@ public final class ProgramCheck {
         KotlinFindings kotlin = new KotlinFindings(program);
         Map<LoadedModule, CheckResult> sql = new LinkedHashMap<>();
         results.forEach((module, own) ->
-                sql.put(module, MapperCheck.withJobs(ResultMerger.all(own), mappers, java.jobs(), program.sources())));
+                sql.put(module, MapperCheck.withJobs(ResultMerger.all(own), mappers, java.jobs(), sources)));
         FindingStages stages = new FindingStages(
                 program,
                 mappers,
@@ -234,7 +248,8 @@ public final class ProgramCheck {
                         Stream.concat(Stream.of(java.result()), mappers.stream().map(MapperCheck.Result::found))
                                 .flatMap(each -> each.sites().stream())
                                 .toList(),
-                        declarations);
+                        declarations,
+                        sources);
         stages.apply(java.result().and(counters.result()).and(refused)).forEach((module, result) -> {
             Set<String> paths = module.sourcePaths();
             List<EntryPoint> entryPoints = Stream.concat(java.entryPoints().stream(), counters.entryPoints().stream())

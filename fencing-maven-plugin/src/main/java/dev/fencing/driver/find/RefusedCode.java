@@ -16,6 +16,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.result.UnmarkedWriters;
+import dev.fencing.source.JavaSources;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.Declarations;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ final class RefusedCode {
     }
 
     /** Returns one warning for each table. A write that is an error already is not among them. */
-    CheckResult in(List<WriteSite> sites, Declarations declarations) {
+    CheckResult in(List<WriteSite> sites, Declarations declarations, JavaSources sources) {
         List<GuardState> states = sites.isEmpty() ? List.of() : guards();
         if (states.isEmpty()) {
             return CheckResult.empty();
@@ -78,7 +79,7 @@ final class RefusedCode {
                         !site.passesGuards() && !UNCERTAIN.contains(site.note()) && !migrations.contains(site.path()))
                 .filter(site -> site.status() != WriteSite.Status.VIOLATING || baselined.contains(site.table()))
                 .collect(Collectors.groupingBy(WriteSite::table));
-        UnmarkedWriters sessions = program.sources().sessions(sites);
+        UnmarkedWriters sessions = sources.sessions(sites);
         List<Finding> findings = new ArrayList<>();
         for (GuardedTable table : GuardedTable.of(declarations)) {
             Set<Boolean> onPostgreSql = states.stream()
@@ -128,7 +129,7 @@ final class RefusedCode {
                 .sorted(Comparator.comparing((Refused each) -> each.writer().path())
                         .thenComparing(each -> each.writer().start()))
                 .toList();
-        // These texts are hashed below, so stored baselines depend on their wording.
+
         List<String> writes = sorted.stream()
                 .map(each -> (each.kind().equals("CALL") ? "a call" : each.kind()) + " in "
                         + each.writer().name())
@@ -166,7 +167,14 @@ final class RefusedCode {
                 Optional.of(String.join("\n", remedy)),
                 List.of(),
                 // A baseline that accepts the warning does not accept a further write.
-                Optional.of(StatementDigest.of(writes.stream())));
+                Optional.of(StatementDigest.of(
+                        sorted.stream().map(RefusedCode::storedName).distinct())));
+    }
+
+    /** Baselines hold a hash of this name, so it must stay as it is when the message is reworded. */
+    private static String storedName(Refused write) {
+        return (write.kind().equals("CALL") ? "a call" : write.kind()) + " in "
+                + write.writer().name();
     }
 
     private List<GuardState> guards() {

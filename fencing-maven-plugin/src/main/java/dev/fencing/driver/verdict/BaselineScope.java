@@ -5,7 +5,6 @@ import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.Locations;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.read.KotlinFiles;
-import dev.fencing.input.InputReader;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
@@ -56,7 +55,7 @@ final class BaselineScope {
         boolean unreadIsSilent =
                 UNREAD.stream().anyMatch(rule -> config.controls().isOff(rule.id()));
         for (Coverage.Input input : report.coverage().inputs()) {
-            if (input.status() != Coverage.Status.EXCLUDED || input.reason().equals(InputReader.NO_WRITE_VERB)) {
+            if (input.wasRead()) {
                 read.add(input.path());
             }
             // Without a class folder, unread Kotlin has only a warning in the log.

@@ -6,8 +6,7 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.read.InputState;
 import dev.fencing.driver.read.KotlinFiles;
-import dev.fencing.report.FollowingFindings;
-import dev.fencing.report.RepeatedFindings;
+import dev.fencing.report.JoinedFindings;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.Finding;
@@ -80,13 +79,13 @@ public record CheckedModule(
                         || each.finding().code().isPresent()
                         || each.finding().indirection().isPresent())
                 .forEach(each -> changed.put(each.fingerprint().finding(), each));
-        List<ReportedFinding> open = RepeatedFindings.joined(report.shown().stream()
+        List<ReportedFinding> open = report.shown().stream()
                 .filter(each -> !suppressed.contains(each.finding()))
                 .map(each -> changed.getOrDefault(each.finding(), each))
                 .map(explained)
-                .toList());
+                .toList();
         return new Report(
-                FollowingFindings.joined(open, together.findings()),
+                JoinedFindings.of(open, together.findings()),
                 report.shown().stream()
                         .filter(each -> suppressed.contains(each.finding()))
                         .toList(),

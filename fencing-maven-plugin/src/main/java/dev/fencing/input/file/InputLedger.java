@@ -29,12 +29,15 @@ import java.util.stream.Collectors;
  */
 public final class InputLedger {
 
+    /** Why a file is skipped. One that {@code wasRead} is known to have no write. */
+    public record Exclusion(String reason, boolean wasRead) {}
+
     private final Path root;
     private final Charset encoding;
     private final Project project;
     private final Map<String, TextFile> analysed = new TreeMap<>();
     private final Map<String, TextFile> loaded = new HashMap<>();
-    private final Map<String, String> excluded = new TreeMap<>();
+    private final Map<String, Exclusion> excluded = new TreeMap<>();
     private final Map<String, UnreadPart> unread = new LinkedHashMap<>();
 
     /**
@@ -117,7 +120,12 @@ public final class InputLedger {
 
     /** Records that a file, or a named part of one, is skipped on purpose. */
     public void exclude(String name, String reason) {
-        excluded.put(name, reason);
+        excluded.put(name, new Exclusion(reason, false));
+    }
+
+    /** Records that a file is skipped, because it has no keyword such as {@code UPDATE} or {@code DELETE}. */
+    public void excludeWithoutWrite(String name) {
+        excluded.put(name, new Exclusion("contains no write verb", true));
     }
 
     /** Drops a file's text from the cache to save memory. An analysed file is kept, because findings may quote it. */
@@ -230,8 +238,8 @@ public final class InputLedger {
      * Maps each file or part that was skipped on purpose to the reason. A file that one reader skipped is not listed if
      * another reader analysed it or recorded it as unread.
      */
-    public Map<String, String> exclusions() {
-        Map<String, String> remaining = new TreeMap<>(excluded);
+    public Map<String, Exclusion> exclusions() {
+        Map<String, Exclusion> remaining = new TreeMap<>(excluded);
         remaining.keySet().removeAll(analysed.keySet());
         unread.values().forEach(part -> remaining.remove(part.path()));
         return remaining;

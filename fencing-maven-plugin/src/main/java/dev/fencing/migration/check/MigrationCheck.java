@@ -6,6 +6,7 @@ import dev.fencing.input.file.Step.Overtaking;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Migration;
@@ -213,10 +214,8 @@ public final class MigrationCheck {
     }
 
     private static Finding explained(Finding finding, Overtaking why) {
-        return finding.saying(
-                        finding.message() + " " + why.reason(),
-                        finding.remedy().map(remedy -> remedy + "\n").orElse("") + why.remedy())
-                .fixedBy(finding.fixKind());
+        return finding.adding(why.reason())
+                .withFix(finding.fixKind(), finding.fix().and(Fix.Caller.ANY, why.remedy()));
     }
 
     private SqlChecker engine() {

@@ -17,7 +17,6 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.message.Language;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +62,7 @@ public record PathMessages(CallGraph graph) {
             case ASSUMED -> "method that takes a fenced transaction";
             case UNCALLED -> "@FencedWrite method without a caller in this module";
             case NON_JOB -> "non-job writer";
-            case REQUEST -> EntryPoint.REQUEST;
+            case REQUEST -> "request handler";
             case EVENT -> "event listener";
             case SCHEDULED -> "scheduled job";
             case LISTENER -> "message listener";

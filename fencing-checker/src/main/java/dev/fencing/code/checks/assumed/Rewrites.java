@@ -3,7 +3,6 @@ package dev.fencing.code.checks.assumed;
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.commit.Gap;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
@@ -28,7 +27,7 @@ final class Rewrites {
             return Optional.empty();
         }
         if (finding.rule() != Rule.UnfencedClaim
-                && finding.fixKind() != FixKind.STOP_JOB
+                && !finding.fixKind().stopsJob()
                 && !doubts.isEmpty()
                 && doubts.stream()
                         .allMatch(each ->
@@ -59,7 +58,7 @@ final class Rewrites {
                                 + (isWrite ? " Write after it, in the same transaction." : ""));
             case SAME_TRANSACTION ->
                 when(
-                        isWrite && finding.remedy().filter(Gap::mendsBoundary).isEmpty(),
+                        isWrite && finding.fixKind() != FixKind.MEND_BOUNDARY,
                         "Move the claim check directly before this write, and both into a new @Transactional method of an injected bean, on the default DataSource.");
             case FRESH_ENTITY ->
                 when(

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
@@ -42,9 +43,10 @@ public final class Trial {
     private final CallGraph graph;
     private final Assumptions assumptions;
     private final ToIntBiFunction<String, Integer> lines;
-    private final Map<Object, Finding> remaining = new LinkedHashMap<>();
+    private final Map<Place, Finding> remaining = new LinkedHashMap<>();
+    private final Map<Place, Finding> original = new HashMap<>();
     private final List<Finding> appeared;
-    private final Map<Object, Set<Doubt>> needed = new HashMap<>();
+    private final Map<Place, Set<Doubt>> needed = new HashMap<>();
 
     /**
      * Compares the findings of the two checks.
@@ -57,9 +59,9 @@ public final class Trial {
         this.assumptions = Assumptions.of(module);
         this.lines = lines;
         after.forEach(each -> remaining.putIfAbsent(placeOf(each), each));
-        Set<Object> known = before.stream().map(Trial::placeOf).collect(Collectors.toSet());
+        before.forEach(each -> original.putIfAbsent(placeOf(each), each));
         this.appeared = after.stream()
-                .filter(each -> each.rule().defaultSeverity() == Severity.ERROR && !known.contains(placeOf(each)))
+                .filter(each -> each.rule().defaultSeverity() == Severity.ERROR && !original.containsKey(placeOf(each)))
                 .toList();
         List<Finding> settled = before.stream()
                 .filter(each -> mayExplain(each) && !remaining.containsKey(placeOf(each)))
@@ -83,13 +85,16 @@ public final class Trial {
     public Explained explain(Finding finding) {
         Finding same = remaining.get(placeOf(finding));
         Set<Doubt> doubts = needed.getOrDefault(placeOf(finding), Set.of());
-        if (same != null || !mayExplain(finding)) {
-            boolean hasOtherStep =
-                    same != null && mayExplain(finding) && !finding.message().startsWith(same.message());
+        if (!mayExplain(finding)) {
+            return new Explained(finding, List.of());
+        } else if (same != null) {
+            // If the second check has nothing else to say, the finding keeps its edits and the baseline's remarks.
+            boolean isUnchanged =
+                    original.getOrDefault(placeOf(finding), finding).message().equals(same.message());
             return new Explained(
-                    same != null && hasOtherStep
-                            ? finding.saying(same.message(), same.remedy().orElse(""))
-                            : finding,
+                    isUnchanged
+                            ? finding
+                            : finding.saying(same.message(), same.fix().text()).fixedBy(finding.fixKind()),
                     List.of());
         }
         for (Finding other : appeared) {
@@ -199,8 +204,10 @@ public final class Trial {
                 + " with @FencingAssumption(premises = " + array + ", reason = \"…\").";
     }
 
-    private static Object placeOf(Finding finding) {
-        return List.of(finding.rule(), finding.path(), finding.start(), finding.table());
+    private record Place(Rule rule, String path, int start, Optional<String> table) {}
+
+    private static Place placeOf(Finding finding) {
+        return new Place(finding.rule(), finding.path(), finding.start(), finding.table());
     }
 
     /** A doubt about a whole method is shown at its body, because it may begin with annotations. */

@@ -19,7 +19,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class CarriedEpochs implements FenceQuestions {
         }
         List<MethodState.Passed> all = new ArrayList<>(direct);
         List<Span> reported = direct.stream()
-                .filter(each -> each.source() instanceof Source.Other)
+                .filter(each -> each.source() instanceof Provenance.Other)
                 .map(MethodState.Passed::at)
                 .toList();
         all.addAll(search(member, body, reported));
@@ -108,7 +108,7 @@ public final class CarriedEpochs implements FenceQuestions {
                 .filter(each -> !Lambdas.isClosure(each) && typeOf(body, each).isPresent())
                 .toList();
         Set<Span> starts = foreign.stream()
-                .filter(each -> body.foreign().get(each) instanceof Source.Other)
+                .filter(each -> body.foreign().get(each) instanceof Provenance.Other)
                 .map(Expression::span)
                 .collect(Collectors.toSet());
         Predicate<Span> isReported = each -> reported.stream().anyMatch(at -> at.contains(each));
@@ -118,10 +118,10 @@ public final class CarriedEpochs implements FenceQuestions {
             }
             ForeignFlow flow =
                     new ForeignFlow(module, this, new Mention(member, start), isReported.or(starts::contains));
-            Source origin = Objects.requireNonNull(body.foreign().get(start));
+            Provenance origin = Objects.requireNonNull(body.foreign().get(start));
             Budget.separately(() -> flow.presenter(typeOf(body, start).orElseThrow())
                             .map(to -> new MethodState.Passed(name(to), start.span(), origin)))
-                    .orElse(Optional.of(new MethodState.Passed(name(member), start.span(), new Source.Unknown())))
+                    .orElse(Optional.of(new MethodState.Passed(name(member), start.span(), new Provenance.Unknown())))
                     .ifPresent(found::add);
         }
         return found;

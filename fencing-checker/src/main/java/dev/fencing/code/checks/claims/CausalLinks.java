@@ -6,11 +6,6 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Span;
-import dev.fencing.javac.EpochNotFromClaim;
-import dev.fencing.javac.FencedResultIgnored;
-import dev.fencing.javac.UnfencedAcknowledgement;
-import dev.fencing.javac.UnfencedClaim;
-import dev.fencing.javac.UnfencedWrite;
 import dev.fencing.rule.Causality;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
@@ -122,19 +117,17 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
         boolean compares =
                 around.stream().anyMatch(each -> !facts.comparedIn(each).isEmpty());
         // If the finding names the check that is at fault, no other statement is its cause.
-        Stream<Causality.Prerequisite> checks = Stream.concat(
-                about(
-                        Causality.Kind.CHECK,
-                        around.stream().filter(any -> own.needs().isEmpty())),
-                about(
-                        Causality.Kind.EPOCH,
-                        Stream.concat(way.stream(), around.stream()).filter(any -> compares)));
+        Stream<Member> checking = own.needs().isEmpty() ? around.stream() : Stream.empty();
+        Stream<Member> passing = compares ? Stream.concat(way.stream(), around.stream()) : Stream.empty();
+        Stream<Causality.Prerequisite> checks =
+                Stream.concat(about(Causality.Kind.CHECK, checking), about(Causality.Kind.EPOCH, passing));
         if (inTransaction.isEmpty()) {
             // The fix for a job's entity asks for the transaction too.
-            return own.needing(about(
-                            Causality.Kind.CHANGES,
-                            way.stream().filter(each -> facts.comparing(each).isPresent())))
-                    .needing(checks.filter(any -> finding.fixKind() != FixKind.OTHER));
+            Causality ofEntity = own.needing(about(
+                    Causality.Kind.CHANGES,
+                    way.stream().filter(each -> facts.comparing(each).isPresent())));
+            boolean isAboutCheck = finding.fixKind() != FixKind.OTHER && finding.fixKind() != FixKind.MEND_BOUNDARY;
+            return isAboutCheck ? ofEntity.needing(checks) : ofEntity;
         }
         return switch (finding.fixKind()) {
             case ADD_CHECK, MEND_CHECK, TAKE_EPOCH -> own.needing(checks);

@@ -10,8 +10,8 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.sql.BoundValue;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -56,7 +56,7 @@ record ClaimedEpochs(
         }
         arguments.forEach((passed, argument) -> {
             // An object with the old epoch may be a candidate, from which the method computes the new one.
-            boolean candidate = proved && passed.source() instanceof Bindings.Source.Unknown;
+            boolean candidate = proved && passed.source() instanceof Provenance.Unknown;
             if (isNew(argument) || (!candidate && report(argument)) || isReadBack(argument)) {
                 body.passed().removeIf(passed::equals);
             }

@@ -13,13 +13,13 @@ import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.results.Mistake;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.rule.Causality;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.CallerFixes;
@@ -83,15 +83,12 @@ public final class EpochAdvice {
         if (declarations.claims().isEmpty()) {
             return fitted;
         }
-        // The first sentence says what to mark. The rest differs between the statements that lack the same mark.
-        Optional<String> marks = fitted.remedy()
-                .map(fix -> fix.split("\\.(\\s|$)", 2)[0])
-                .filter(any -> fitted.fixKind() == FixKind.MARK_EPOCH
-                        && claimTable(fitted).isPresent()
-                        && !transactions.claims(member));
-        return fitted.depending(new CausalLinks(facts, declarations)
-                .of(finding, member)
-                .sharing(marks.map(Causality.Kind.MARKS::of).stream().toList()));
+        Causality links = new CausalLinks(facts, declarations).of(finding, member);
+        List<String> unmarked = fitted.fix().subject();
+        if (!unmarked.isEmpty() && claimTable(fitted).isPresent() && !transactions.claims(member)) {
+            links = links.sharing(List.of(Causality.Kind.MARKS.of(fitted.rule().id() + unmarked)));
+        }
+        return fitted.depending(links);
     }
 
     private Finding fitted(Finding finding, Member member) {
@@ -103,8 +100,7 @@ public final class EpochAdvice {
             return ofEpoch(finding, member);
         } else if (table.filter(FencedTable::hasEpochColumn).isPresent()) {
             return withFencedWrite(finding, member, table.get());
-        } else if (finding.fixKind() == FixKind.STOP_JOB
-                && !declarations.claims().isEmpty()) {
+        } else if (finding.fixKind().stopsJob() && !declarations.claims().isEmpty()) {
             return ofRejection(finding, member);
         } else if (!NEED_CHECK.contains(finding.rule())
                 || declarations.claims().isEmpty()
@@ -118,12 +114,14 @@ public final class EpochAdvice {
                 .forEach(each -> steps.add(annotate(each, written)
                         + ", because only then does the claim check inside its statement count.")));
         // No mark mends a statement whose SQL is at fault.
-        if (finding.fixKind() != FixKind.MEND_CHECK
-                || finding.causality().needs().isEmpty()) {
-            facts.missingMarks(member).ifPresent(steps::add);
-        }
+        boolean isFaultOfSql = finding.fixKind() == FixKind.MEND_CHECK
+                && !finding.causality().needs().isEmpty();
+        Optional<Fix> marks = isFaultOfSql ? Optional.empty() : facts.missingMarks(member);
+        marks.map(Fix::text).ifPresent(steps::add);
         if (!steps.isEmpty()) {
-            return finding.saying(finding.message(), String.join("\n", steps)).fixedBy(FixKind.MARK_EPOCH);
+            List<String> unmarked = marks.map(Fix::subject).orElse(List.of());
+            return finding.withFix(
+                    FixKind.MARK_EPOCH, Fix.of(String.join("\n", steps)).about(unmarked));
         }
         if (finding.fixKind() == FixKind.OBEY_CHECK && checksByCounting(member)) {
             return finding.advising(
@@ -158,18 +156,23 @@ public final class EpochAdvice {
                             "If this is the claim, let it take only a free job, and store the held status or a new lease.")
                     .fixedBy(FixKind.MARK_EPOCH);
         }
-        return facts.marks(facts.valuesAt(finding, member))
-                .map(marks -> finding.advising("If that is the claim's epoch, " + marks
-                                + (jobs.isPresent() && facts.dropsCount(finding, member)
-                                        ? " " + facts.afterRejection(finding, member)
-                                        : ""))
-                        .fixedBy(FixKind.MARK_EPOCH))
-                .orElseGet(() -> withReturnedEpoch(
-                        member,
-                        jobs.isEmpty()
-                                ? finding
-                                : finding.advising(
-                                        finding.remedy().orElse("") + " " + facts.afterRejection(finding, member))));
+        Optional<Fix> marks = facts.marks(facts.valuesAt(finding, member));
+        if (marks.isPresent()) {
+            String test = jobs.isPresent() && facts.dropsCount(finding, member)
+                    ? " " + facts.afterRejection(finding, member)
+                    : "";
+            String text = "If that is the claim's epoch, " + marks.get().text() + test;
+            return finding.advising(marks.get().withUsual(text)).fixedBy(FixKind.MARK_EPOCH);
+        }
+        Optional<String> claim = claimWithoutEpoch(member);
+        if (claim.isPresent()) {
+            String text = claim.get()
+                    + " does not return the epoch. Wrap it in a @Transactional @ClaimStatement method that tests its count, reads the job again by its key, and returns that. Pass on that result.";
+            return finding.advising(Fix.of(text).about(List.of(claim.get()))).fixedBy(FixKind.MARK_EPOCH);
+        }
+        return jobs.isEmpty()
+                ? finding
+                : finding.advising(finding.fix().text() + " " + facts.afterRejection(finding, member));
     }
 
     /**
@@ -185,7 +188,7 @@ public final class EpochAdvice {
             return finding.advising(
                     "Test it before the other work of this transaction, and skip that work if no row was written.");
         }
-        boolean isUnused = finding.remedy().equals(Optional.of(Mistake.UNUSED.fix()));
+        boolean isUnused = finding.fixKind() == FixKind.TEST_RESULT;
         // A @FencedWrite method leaves the test to its callers.
         return isUnused && new Roles(graph.module()).fencedWrite(member).isEmpty()
                 ? finding.advising(ofUnusedResult(finding, member))
@@ -250,23 +253,12 @@ public final class EpochAdvice {
         return finding.table().flatMap(name -> declarations.claim(Names.table(name)));
     }
 
-    private Finding withReturnedEpoch(Member member, Finding finding) {
-        return claimWithoutEpoch(member)
-                .map(claim -> finding.advising(
-                                claim
-                                        + " does not return the epoch. Wrap it in a @Transactional @ClaimStatement method that tests its count, reads the job again by its key, and returns that. Pass on that result.")
-                        .fixedBy(FixKind.MARK_EPOCH))
-                .orElse(finding);
-    }
-
     /** A job that was selected before such a claim has the old epoch, and the claim returns no other. */
     private Optional<String> claimWithoutEpoch(Member member) {
         List<Member> claims = facts.claimsBefore(member);
-        return claims.stream()
-                .findFirst()
-                .filter(any -> !EpochTypes.of(graph.module()).hasTickets()
-                        && claims.stream().allMatch(EpochTypes::returnsAtMostCount))
-                .map(PathMessages::name);
+        boolean lacksEpoch =
+                !EpochTypes.of(graph.module()).hasTickets() && claims.stream().allMatch(EpochTypes::returnsAtMostCount);
+        return lacksEpoch ? claims.stream().findFirst().map(PathMessages::name) : Optional.empty();
     }
 
     private static String annotate(Member method, FencedTable table) {
@@ -283,7 +275,7 @@ public final class EpochAdvice {
         }
         return finding.advising(annotate(member, table)
                 + facts.marks(facts.comparedIn(member))
-                        .map(marks -> ", and " + marks)
+                        .map(marks -> ", and " + marks.text())
                         .orElse("."));
     }
 

@@ -12,6 +12,7 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Causality;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.CallerFixes;
@@ -90,7 +91,9 @@ final class JobEntityFixes {
         FixKind kind = statement.fixKind() == FixKind.RUN_PLUGIN ? FixKind.MEND_WORKER : statement.fixKind();
         if (hint.isPresent()) {
             return facts.missingMarks(member)
-                    .map(marks -> finding(subject() + ", but " + hint.get().problem() + ".", marks, FixKind.MARK_EPOCH))
+                    .map(marks -> finding(
+                                    subject() + ", but " + hint.get().problem() + ".", marks.text(), FixKind.MARK_EPOCH)
+                            .advising(marks))
                     .orElseGet(() -> of(hint.get()));
         }
         Finding found = finding(statement.message(), afterLock(statement), kind);
@@ -227,7 +230,8 @@ final class JobEntityFixes {
     private Optional<String> comparison() {
         if (facts.comparing(member).isPresent()) {
             return facts.missingMarks(member)
-                    .filter(any -> facts.around(member).stream().noneMatch(facts::hasEpoch));
+                    .filter(any -> facts.around(member).stream().noneMatch(facts::hasEpoch))
+                    .map(Fix::text);
         }
         return Optional.of("After the lock, go on only if " + write.epoch() + " equals the claim's " + value()
                 + (table.hasStatus()

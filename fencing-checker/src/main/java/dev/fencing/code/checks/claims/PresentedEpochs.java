@@ -24,10 +24,9 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.Expansion;
@@ -88,7 +87,7 @@ public final class PresentedEpochs {
 
     /** Whether an epoch goes to a marked parameter of a method that only ends the claim which its callers have seen. */
     private boolean goesToReaper(MethodState.Passed passed, MethodState body) {
-        if (!(passed.source() instanceof Source.Other)) {
+        if (!(passed.source() instanceof Provenance.Other)) {
             return false;
         }
         return body.types().syntax().calls().stream()
@@ -131,7 +130,7 @@ public final class PresentedEpochs {
 
     /** Moves a finding at a compiled constructor to the calls that present its object, where the plugin reports it. */
     private Stream<MethodState.Passed> wherePresented(MethodState.Passed made, MethodState body) {
-        if (!(made.source() instanceof Source.Other epoch) || !EpochCheck.makesObjectOfOtherModule(body, made)) {
+        if (!(made.source() instanceof Provenance.Other epoch) || !EpochCheck.makesObjectOfOtherModule(body, made)) {
             return Stream.of(made);
         }
         BodySyntax syntax = body.types().syntax();
@@ -149,7 +148,7 @@ public final class PresentedEpochs {
                         .ifPresent(callee -> found.add(new MethodState.Passed(
                                 callee.name(),
                                 argument.span(),
-                                Origins.foreign(
+                                Provenance.foreign(
                                         Names.simple(body.types().type(argument).name()), epoch.what()))));
             }
         }
@@ -163,7 +162,7 @@ public final class PresentedEpochs {
             return Optional.of(new MethodState.Passed(name, handed.at(), handed.source()));
         }
         return mayBePresentedOutOfView(handed, body)
-                ? Optional.of(new MethodState.Passed(name, handed.at(), new Source.Unknown()))
+                ? Optional.of(new MethodState.Passed(name, handed.at(), new Provenance.Unknown()))
                 : Optional.empty();
     }
 
@@ -305,7 +304,8 @@ public final class PresentedEpochs {
         if (lockedBy(use).anyMatch(isParameter)) {
             return true;
         }
-        boolean isBoundAsEpoch = bound(use).filter(isParameter).anyMatch(each -> each.source() instanceof Source.Claim);
+        boolean isBoundAsEpoch =
+                bound(use).filter(isParameter).anyMatch(each -> each.source() instanceof Provenance.Claim);
         return isBoundAsEpoch && isFence(use, WriteContext.NONE) && !reaps(use, contextOf(key.callee(), use));
     }
 
@@ -331,7 +331,7 @@ public final class PresentedEpochs {
         List<SqlUse.Bound> checked = checkedBy(use, declared.texts(use)).toList();
         return !checked.isEmpty()
                         || !hasCondition(use, context)
-                        || bound(use).anyMatch(each -> each.source() instanceof Source.Claim)
+                        || bound(use).anyMatch(each -> each.source() instanceof Provenance.Claim)
                 ? checked.stream()
                 : bound(use);
     }

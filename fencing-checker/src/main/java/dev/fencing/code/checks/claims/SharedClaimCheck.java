@@ -13,8 +13,8 @@ import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.Provenance;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -80,7 +80,7 @@ public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
         boolean isBoundAsEpoch = body.uses().stream()
                 .filter(summaries.sql()::areFenced)
                 .flatMap(use -> use.allBound(body.module().sql()))
-                .filter(bound -> bound.source() instanceof Bindings.Source.Claim)
+                .filter(bound -> bound.source() instanceof Provenance.Claim)
                 .map(SqlUse.Bound::at)
                 .anyMatch(taint::reaches);
         if (isBoundAsEpoch) {

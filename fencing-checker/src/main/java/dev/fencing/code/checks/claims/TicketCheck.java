@@ -18,11 +18,10 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.FreshValues;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.check.ClaimStatements;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.table.TableName;
@@ -109,7 +108,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
                 // Outside a claim method, this is the insert of a new job from its object.
                 .filter(ticket -> body.place().claims()
                         || ticket.map(SqlUse.Bound::source)
-                                .filter(each -> each instanceof Source.Claim || Origins.isForeign(each))
+                                .filter(each -> each instanceof Provenance.Claim || each.isForeign())
                                 .isEmpty());
     }
 

@@ -17,6 +17,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.table.ClaimTable;
@@ -90,18 +91,19 @@ public final class WorkerFacts {
     }
 
     /** Returns the clause that says where these values lack {@code @FencingEpoch}. */
-    Optional<String> marks(List<EpochOperands.Operand> values) {
+    Optional<Fix> marks(List<EpochOperands.Operand> values) {
         return Optional.of(UnmarkedEpochs.behind(graph, values))
                 .filter(places -> !places.isEmpty())
-                .map(places -> "put @FencingEpoch on " + String.join(", and on ", places) + ".");
+                .map(places -> Fix.of("put @FencingEpoch on " + String.join(", and on ", places) + ".")
+                        .about(places));
     }
 
     /** Returns the fix if the transaction of a member compares an epoch that is not marked. */
-    Optional<String> missingMarks(Member member) {
+    Optional<Fix> missingMarks(Member member) {
         return marks(inTransactionOf(member).stream()
                         .flatMap(each -> comparedIn(each).stream())
                         .toList())
-                .map(marks -> "To make the comparison a claim check, " + marks);
+                .map(marks -> marks.withUsual("To make the comparison a claim check, " + marks.text()));
     }
 
     boolean begins(Member member) {

@@ -8,8 +8,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -19,11 +18,11 @@ import java.util.stream.Stream;
 public record BoundTickets(ProgramIndex module, ProgramIndex.Known in, Optional<Method> method) {
 
     /** Returns the origin of a bound value. */
-    public Source origin(SqlUse.Bound bound) {
-        return bound.source() instanceof Source.Claim
+    public Provenance origin(SqlUse.Bound bound) {
+        return bound.source() instanceof Provenance.Claim
                         && EpochTypes.of(module).hasTickets()
                         && method.filter(each -> isTicket(each, bound.at())).isPresent()
-                ? Origins.TICKET
+                ? Provenance.TICKET
                 : bound.source();
     }
 

@@ -11,8 +11,8 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
+import dev.fencing.rule.context.Provenance;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -42,7 +42,7 @@ public record StatementParameters(
         String name = given.orElse(parameter.name());
         String type = qualified(parameter.type());
         boolean token = Names.isToken(type);
-        Source source = epoch || token ? new Source.Claim() : new Source.Other(parameter.name());
+        Provenance source = epoch || token ? new Provenance.Claim() : new Provenance.Other(parameter.name());
         SqlUse.Bound bound = new SqlUse.Bound(source, location.apply(parameter));
         use.bind(name, bound);
         use.bind(parameter.name(), bound);

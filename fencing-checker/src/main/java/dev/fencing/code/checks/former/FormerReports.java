@@ -15,12 +15,11 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +34,8 @@ import java.util.stream.Stream;
 public record FormerReports(ProgramIndex module) {
 
     /** Returns a finding about an epoch with the places at which it was reported, for the baseline. */
-    public Finding addTo(Finding finding, Source epoch, MethodState body) {
-        List<Member> places = Origins.foreignType(epoch).stream()
+    public Finding addTo(Finding finding, Provenance epoch, MethodState body) {
+        List<Member> places = epoch.foreignType().stream()
                 .flatMap(this::types)
                 .flatMap(this::places)
                 .distinct()
@@ -70,7 +69,8 @@ public record FormerReports(ProgramIndex module) {
                 .stream()
                 .flatMap(body -> body.handed().stream())
                 // The epoch of another object was believed.
-                .filter(each -> each.to().epochs().contains(each.position()) && !Origins.isForeign(each.source()))
+                .filter(each -> each.to().epochs().contains(each.position())
+                        && !each.source().isForeign())
                 .map(MethodState.Handed::at)
                 .filter(member.method().span()::contains)
                 .distinct()

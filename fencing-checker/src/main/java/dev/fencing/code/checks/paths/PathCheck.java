@@ -313,10 +313,10 @@ public final class PathCheck {
                         fault.fix()
                                 + (route.start().hasClaim()
                                                 || route.start().isBackground()
-                                                || fault.kind() != FixKind.ADD_CHECK
+                                                || fault.fixKind() != FixKind.ADD_CHECK
                                         ? ""
                                         : " If this is no job, use @NonJobWriter."))
-                .fixedBy(fault.kind())
+                .fixedBy(fault.fixKind())
                 .depending(fault.check()
                         .map(method -> CausalLinks.onCheckIn(method, graph))
                         .orElse(Causality.NONE))
@@ -414,6 +414,7 @@ public final class PathCheck {
                 PathMessages.kind(path.start()),
                 allowed ? EntryPoint.Status.ALLOWED : status,
                 step.member().in().file().path(),
-                step.member().method().span().start());
+                step.member().method().span().start(),
+                path.start() == Start.REQUEST);
     }
 }

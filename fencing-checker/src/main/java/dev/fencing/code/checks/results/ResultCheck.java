@@ -125,12 +125,13 @@ public final class ResultCheck {
         String result = executesSql && defect.mistake() != Mistake.FLAG
                 ? "The result of this write "
                 : "The result of '" + defect.name() + "' ";
+        FixKind stopping = defect.mistake() == Mistake.UNUSED ? FixKind.TEST_RESULT : FixKind.STOP_JOB;
         return new Problem(
                         Rule.FencedResultIgnored,
                         defect.at(),
                         result + defect.mistake().description() + ". A rejected write can go unnoticed.",
                         defect.mistake().fix())
-                .fixedBy(isDropped(defect) ? FixKind.STOP_JOB : FixKind.OTHER);
+                .fixedBy(isDropped(defect) ? stopping : FixKind.OTHER);
     }
 
     /** Describes a call or annotation that leaves no count to test. */

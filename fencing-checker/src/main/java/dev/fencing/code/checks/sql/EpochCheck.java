@@ -12,12 +12,11 @@ import dev.fencing.code.state.Permissions;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.value.Callee;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,15 +36,15 @@ public final class EpochCheck {
     public static void check(
             MethodState body, List<MethodState.Passed> arguments, MethodSummaries summaries, FileFindings findings) {
         for (MethodState.Passed passed : arguments) {
-            if (passed.source() instanceof Source.Other other) {
+            if (passed.source() instanceof Provenance.Other other) {
                 Problem problem = new Problem(
                                 Rule.EpochNotFromClaim,
                                 passed.at(),
                                 "The epoch passed to '" + KotlinLibrary.sourceName(passed.to())
                                         + "' does not come from the claim: " + other.what() + ".",
-                                Origins.isForeign(other) ? fixForeign(body) : FIX)
+                                other.isForeign() ? fixForeign(body) : FIX)
                         .fixedBy(
-                                !Origins.isForeign(other)
+                                !other.isForeign()
                                         ? FixKind.TAKE_EPOCH
                                         : body.module().hasClaims() ? FixKind.OTHER : FixKind.MARK_EPOCH);
                 Finding finding = problem.in(body.file());
@@ -56,7 +55,7 @@ public final class EpochCheck {
                                 ? finding.through(
                                         Optional.of(new Indirection(Indirection.Role.UNSEEN_USE, Set.of(), "")))
                                 : new FormerReports(body.module()).addTo(finding, other, body));
-            } else if (passed.source() instanceof Source.Unknown
+            } else if (passed.source() instanceof Provenance.Unknown
                     && reportsUnknown(body)
                     && !body.place().claims()) {
                 body.report(

@@ -23,7 +23,6 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
@@ -33,6 +32,7 @@ import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
@@ -92,19 +92,19 @@ public record SqlCheck(
         List<SqlUse.Bound> others = new ArrayList<>();
         List<Optional<Span>> unknown = new ArrayList<>();
         ParsedSql atUse = module.sql().parse(text.atUse());
-        Bindings bindings = (name, ordinal) -> {
+        Provenance.OfParameters bindings = (name, ordinal) -> {
             Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(atUse));
             if (bound.filter(each -> UntracedEpoch.isAssumed(each.source(), body.file(), each.at(), model))
                     .isPresent()) {
-                return new Source.Claim();
+                return new Provenance.Claim();
             }
-            if (bound.isEmpty() || bound.get().source() instanceof Source.Unknown) {
+            if (bound.isEmpty() || bound.get().source() instanceof Provenance.Unknown) {
                 unknown.add(bound.map(SqlUse.Bound::at));
             }
-            bound.filter(each -> each.source() instanceof Bindings.Source.Other).ifPresent(others::add);
+            bound.filter(each -> each.source() instanceof Provenance.Other).ifPresent(others::add);
             return bound.map(new BoundTickets(
                             module, body.place().in(), body.place().method())::origin)
-                    .orElse(new Bindings.Source.Unknown());
+                    .orElse(new Provenance.Unknown());
         };
         CheckResult found = check(body, use, text.atUse(), notation, bindings);
         Map<Rule, Deque<Finding>> atDeclarations = new EnumMap<>(Rule.class);

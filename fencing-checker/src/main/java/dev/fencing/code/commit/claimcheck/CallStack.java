@@ -1,6 +1,7 @@
 package dev.fencing.code.commit.claimcheck;
 
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Invocation;
@@ -19,9 +20,7 @@ public final class CallStack {
 
     public static final int MAX_DEPTH = 40;
 
-    private static final Gap TOO_DEEP = new Gap(
-            "the proof of its transaction has exceeded the limit of " + MAX_DEPTH + " levels of calls",
-            "Begin the transaction nearer to the claim check and the writes.");
+    private static final Gap TOO_DEEP = GapKind.TOO_DEEP.of(String.valueOf(MAX_DEPTH));
 
     private record CodePlace(int context, Span at, @Nullable Object target) {}
 

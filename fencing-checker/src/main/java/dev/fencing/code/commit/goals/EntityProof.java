@@ -99,7 +99,7 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
         Optional<Gap> ofEpoch = row.stale()
                 .or(() -> row.all(LockedRow.WrongEpoch.class)
                         .map(LockedRow.WrongEpoch::why)
-                        .min(Comparator.comparing(Gap::problem)))
+                        .min(Comparator.comparing(Gap::kind).thenComparing(gap -> String.join(" ", gap.details()))))
                 .or(() -> unseen(row)
                         .flatMap(each -> mapping.isEpoch(each)
                                 ? Stream.of(RowGaps.unseen(each))

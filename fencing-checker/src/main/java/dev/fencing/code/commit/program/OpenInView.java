@@ -16,7 +16,7 @@ public record OpenInView(Predicate<SourceFile> isOff) {
         module.shared(OpenInView.class, "", () -> this);
     }
 
-    static OpenInView of(ProgramIndex module) {
+    public static OpenInView of(ProgramIndex module) {
         return module.shared(OpenInView.class, "", () -> new OpenInView(file -> false));
     }
 }

@@ -26,10 +26,9 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
-import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -139,14 +138,14 @@ public final class UntracedEpoch {
     /**
      * Whether the user assumes that the expression at a position is the claim's epoch, which the rules could not show.
      */
-    public static boolean isAssumed(Bindings.Source source, SourceFile file, Span at, TransactionModel model) {
-        if (source instanceof Bindings.Source.Claim
-                || source.equals(Origins.TICKET)
+    public static boolean isAssumed(Provenance source, SourceFile file, Span at, TransactionModel model) {
+        if (source instanceof Provenance.Claim
+                || source.equals(Provenance.TICKET)
                 || !model.sql().hasClaimTables()
                 || !model.assumptions().mayCover(Premise.SAME_JOB)) {
             return false;
         }
-        Rule rule = source instanceof Bindings.Source.Other ? Rule.EpochNotFromClaim : Rule.UnverifiableEpoch;
+        Rule rule = source instanceof Provenance.Other ? Rule.EpochNotFromClaim : Rule.UnverifiableEpoch;
         return model.expressionAt(file, at)
                 .filter(value -> model.assumptions()
                         .settle(

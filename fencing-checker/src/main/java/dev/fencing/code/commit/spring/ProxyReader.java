@@ -3,6 +3,7 @@ package dev.fencing.code.commit.spring;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.Placements;
@@ -161,9 +162,7 @@ final class ProxyReader {
     }
 
     private Gap suspending() {
-        return new Gap(
-                Gap.name(method) + " is a suspend function, whose transaction ends when it suspends",
-                "Move the claim check and the write into a @Transactional function without suspend, or into a TransactionTemplate.");
+        return GapKind.SUSPENDING.of(Gap.name(method));
     }
 
     /** Returns the types of some annotations, and of all that the application has composed them of. */

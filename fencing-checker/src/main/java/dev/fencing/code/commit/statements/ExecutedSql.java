@@ -35,8 +35,8 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.proof.fence.PossibleCheck;
-import dev.fencing.rule.Bindings;
 import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.Commits;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
@@ -400,7 +400,7 @@ public final class ExecutedSql {
                     return (parameter, call, state) -> {
                         Tracked value = state.get(operand.slot().apply(call.frame()));
                         return Optional.of(new Bound(
-                                value.asEpoch(value.epoch() || bound.source() instanceof Bindings.Source.Claim),
+                                value.asEpoch(value.epoch() || bound.source() instanceof Provenance.Claim),
                                 operand.properties()));
                     };
                 });
@@ -443,7 +443,7 @@ public final class ExecutedSql {
                 && !parameter.name().isEmpty()) {
             properties.add(new Identity.Step(type, Names.simple(parameter.name()), false));
         }
-        return new Bound(value.asEpoch(value.epoch() || bound.source() instanceof Bindings.Source.Claim), properties);
+        return new Bound(value.asEpoch(value.epoch() || bound.source() instanceof Provenance.Claim), properties);
     }
 
     static Optional<Span> epochAt(StatementRole role, SqlUse use, ParsedSql text) {

@@ -7,9 +7,9 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.message.Language;
 import dev.fencing.sql.Verbs;
 import dev.fencing.table.FencedTable;
@@ -40,7 +40,7 @@ public final class BuilderAdvice {
     }
 
     /** For a finding at a bound value, {@code bound}, that is not the epoch. The rest of the statement is right. */
-    public Finding replacingValue(Finding finding, Bindings.Source bound) {
+    public Finding replacingValue(Finding finding, Provenance bound) {
         if (!hasToken) {
             return finding.saying(
                             finding.message(),
@@ -53,7 +53,7 @@ public final class BuilderAdvice {
         // the fix cannot name the text to replace.
         return finding.saying(
                 finding.message(),
-                bound.equals(new Bindings.Source.Other(value))
+                bound.equals(new Provenance.Other(value))
                         ? "Replace " + value + " with " + token + " wherever it stands for the epoch."
                         : "Bind " + token + " instead of that value.");
     }

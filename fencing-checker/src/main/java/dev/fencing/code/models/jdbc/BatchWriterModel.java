@@ -12,7 +12,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class BatchWriterModel implements LibraryModel {
             String item = body.types().type(Trees.root(setting)).element().name();
             use.bindOthers(name -> evaluator
                     .property(item, name, name)
-                    .filter(Source.Claim.class::isInstance)
+                    .filter(Provenance.Claim.class::isInstance)
                     .map(source -> new SqlUse.Bound(source, body.seen(setting.span()))));
             return;
         }

@@ -21,8 +21,7 @@ import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.rule.context.Origins;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -84,7 +83,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         String written = object instanceof Expression.Name input && input.name().isEmpty()
                 ? "item"
                 : evaluator.written(object.span());
-        Source itself = value.origin(written);
+        Provenance itself = value.origin(written);
         String type = (value instanceof Value.Plain plain
                         ? plain.passed().flatMap(Value.Argument::type)
                         : Optional.<String>empty())
@@ -103,18 +102,20 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                         call.getValue().passesClaim() && call.getValue().owner().equals(type))
                 .map(call -> Names.property(Trees.methodOf(call.getKey())))
                 .collect(Collectors.toSet());
-        if (!(itself instanceof Source.Other)) {
+        if (!(itself instanceof Provenance.Other)) {
             return create(Entries.NONE.withOthers(name -> Optional.of(new SqlUse.Bound(
                     evaluator
                             .property(type, name, written)
-                            .filter(Source.Claim.class::isInstance)
+                            .filter(Provenance.Claim.class::isInstance)
                             .orElse(itself),
                     at))));
         }
         return create(Entries.NONE.withOthers(name -> evaluator
                 .property(type, name, written + "." + name)
-                .map(source -> source instanceof Source.Claim && Origins.isForeign(itself) ? itself : source)
-                .map(source -> source instanceof Source.Other && stamped.contains(name) ? new Source.Unknown() : source)
+                .map(source -> source instanceof Provenance.Claim && itself.isForeign() ? itself : source)
+                .map(source -> source instanceof Provenance.Other && stamped.contains(name)
+                        ? new Provenance.Unknown()
+                        : source)
                 .map(source -> new SqlUse.Bound(source, at))));
     }
 
@@ -256,7 +257,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         }
         Optional<String> name = name(evaluator.read(arguments.get(0)));
         return name.isEmpty() && values.isOfClaims()
-                ? Optional.of(new SqlUse.Bound(new Source.Claim(), call.span()))
+                ? Optional.of(new SqlUse.Bound(new Provenance.Claim(), call.span()))
                 : name.flatMap(values::get);
     }
 

@@ -17,7 +17,7 @@ public record NameFacts(List<String> prefixes, Predicate<String> isCreated) {
         module.shared(NameFacts.class, "", () -> this);
     }
 
-    static NameFacts of(ProgramIndex module) {
+    public static NameFacts of(ProgramIndex module) {
         return module.shared(NameFacts.class, "", () -> new NameFacts(List.of(), name -> false));
     }
 }

@@ -1,0 +1,74 @@
+package dev.fencing.rule;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The fix of a finding as a value, from which {@link Finding#remedy} is made. The SQL engine does not know who runs a
+ * statement, so it offers a part for each kind of caller. The Java analysis chooses among them. This type is internal.
+ *
+ * @param subject the declarations that it changes, if that mends other findings too
+ */
+public record Fix(List<Part> parts, List<String> subject) {
+
+    /** The code for which a part is meant. */
+    public enum Caller {
+        ANY(""),
+        OPERATOR("-- Or, if no worker runs it, annotate its method with "),
+        REAPER("-- Or, in a reaper, only add: ");
+
+        private final String introduction;
+
+        Caller(String introduction) {
+            this.introduction = introduction;
+        }
+    }
+
+    /** A step, an alternative or a remark, which begins on a line of its own. */
+    public record Part(Caller caller, String text) {}
+
+    public static Fix of(String text) {
+        return new Fix(List.of(new Part(Caller.ANY, text)), List.of());
+    }
+
+    public Fix about(List<String> declarations) {
+        return new Fix(parts, declarations);
+    }
+
+    public Fix and(Caller caller, String text) {
+        return new Fix(
+                Stream.concat(parts.stream(), Stream.of(new Part(caller, text))).toList(), subject);
+    }
+
+    /** Returns the parts before the first that is meant for a particular caller. */
+    public Fix usual() {
+        return new Fix(
+                parts.stream().takeWhile(each -> each.caller() == Caller.ANY).toList(), subject);
+    }
+
+    public Fix withUsual(String text) {
+        Stream<Part> others = parts.stream().skip(usual().parts.size());
+        return new Fix(
+                Stream.concat(Stream.of(new Part(Caller.ANY, text)), others).toList(), subject);
+    }
+
+    /** Returns it without the remark or alternative at its end. */
+    public Fix withoutLastPart() {
+        return parts.size() < 2 ? this : new Fix(parts.subList(0, parts.size() - 1), subject);
+    }
+
+    public Optional<String> partFor(Caller caller) {
+        return parts.stream()
+                .filter(each -> each.caller() == caller)
+                .map(Part::text)
+                .findFirst();
+    }
+
+    public String text() {
+        return parts.stream()
+                .map(each -> each.caller().introduction + each.text())
+                .collect(Collectors.joining("\n"));
+    }
+}
