@@ -49,6 +49,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.lang.model.element.ModuleElement;
 import javax.tools.JavaFileManager;
@@ -212,11 +213,12 @@ final class Compilation {
                 .and(CompilerOptions.declared(state.errorProneOptions().getFlags()));
         Declarations all = naming.apply(dependencies.tables().and(own), List.of());
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
-        baseline = CompilerBaseline.load(
+        Supplier<CompilerBaseline> baselines = () -> CompilerBaseline.load(
                 flags.get(CompilerOptions.BASELINE),
                 flags.get(CompilerOptions.ROOT),
                 sorted.stream().map(each -> URI.create(each.path())).toList(),
                 all);
+        baseline = baselines.get();
         IndexFiles index = new IndexFiles(context, paths);
         index.previouslyChecked().ifPresent(before -> retained.requireCheckedFor(all, before));
         index.write(own, all);
@@ -228,7 +230,16 @@ final class Compilation {
                                     null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
         }
         JavaChecker made = new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
-        trial = all.claims().isEmpty() ? Optional.empty() : Optional.of(new CompilerTrial(made, module, all));
+        if (!all.claims().isEmpty()) {
+            // Matching uses up the entries of a baseline, so looking ahead needs a second one.
+            CompilerBaseline ahead = baselines.get();
+            trial = Optional.of(new CompilerTrial(
+                    made,
+                    module,
+                    all,
+                    (file, found) -> open(file, found, ahead),
+                    ConfiguredChecks.of(state)::severity));
+        }
         if (baseline.isOfLargerBuild()
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
             others = Optional.of(ConfiguredModule.otherModules(made));
@@ -237,6 +248,18 @@ final class Compilation {
             skipped = Optional.of(ConfiguredModule.otherModules(made).skipping(retained));
         }
         return made;
+    }
+
+    /** Returns the findings that are neither left to the plugin nor in the baseline. */
+    private List<Finding> open(SourceFile file, List<Finding> found, CompilerBaseline accepted) {
+        List<Finding> own = found.stream()
+                .filter(finding ->
+                        others.filter(each -> each.mayRefute(finding, file)).isEmpty())
+                .filter(finding ->
+                        skipped.filter(each -> each.mayRefute(finding, file)).isEmpty())
+                .toList();
+        return accepted.newFindings(
+                URI.create(file.path()), file.text(), own, JavacElements.instance(context), count -> {});
     }
 
     private interface Work<T> {

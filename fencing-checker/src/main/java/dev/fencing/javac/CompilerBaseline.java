@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
@@ -131,7 +132,7 @@ final class CompilerBaseline {
 
     /** Returns the findings that the baseline does not suppress. Each finding must be passed only once. */
     List<Finding> newFindings(
-            URI source, CharSequence text, List<Finding> findings, Elements classes, LeftToPlugin left) {
+            URI source, CharSequence text, List<Finding> findings, Elements classes, IntConsumer leftToPlugin) {
         if (findings.isEmpty()) {
             return findings;
         }
@@ -141,7 +142,7 @@ final class CompilerBaseline {
                         .map(Fingerprint::finding)
                         .collect(Collectors.partitioningBy(
                                 finding -> isOfLargerBuild && dependsOnOtherModules(finding, classes)));
-        left.add(byNeedOfPlugin.getOrDefault(true, List.of()).size());
+        leftToPlugin.accept(byNeedOfPlugin.getOrDefault(true, List.of()).size());
         return byNeedOfPlugin.getOrDefault(false, List.of()).stream()
                 // A check has one severity, so only the plugin can show these as warnings.
                 .filter(finding -> !matcher.isAcceptedElsewhere(finding, Set.of()))

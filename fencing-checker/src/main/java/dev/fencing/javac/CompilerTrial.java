@@ -4,7 +4,9 @@ import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.checks.assumed.Trial;
+import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Explained;
@@ -13,6 +15,7 @@ import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +25,19 @@ final class CompilerTrial {
     private final JavaChecker checker;
     private final Module checked;
     private final Declarations tables;
+    private final BiFunction<SourceFile, List<Finding>, List<Finding>> open;
+    private final Function<Finding, Severity> severities;
     private @Nullable Function<Finding, Explained> trial;
 
-    CompilerTrial(JavaChecker checker, Module checked, Declarations tables) {
+    /** {@code open} selects the findings of a file that javac will report, if their rules are on. */
+    CompilerTrial(
+            JavaChecker checker,
+            Module checked,
+            Declarations tables,
+            BiFunction<SourceFile, List<Finding>, List<Finding>> open,
+            Function<Finding, Severity> severities) {
+        this.open = open;
+        this.severities = severities;
         this.checker = checker;
         this.checked = checked;
         this.tables = tables;
@@ -49,18 +62,22 @@ final class CompilerTrial {
                 .sum();
         List<Finding> all = findings(checker, index);
         Trial compared = new Trial(index, all, findings(assuming, index), lines);
-        RootCauses causes = new RootCauses(all.stream()
-                .filter(each -> each.rule().defaultSeverity() == Severity.ERROR)
-                .toList());
-        // Error Prone may suppress the cause in a file that it has yet to visit, so no finding can be left to it.
+        List<Finding> reported = index.files().stream()
+                .filter(file -> !file.text().isEmpty())
+                .flatMap(file -> open
+                        .apply(
+                                file,
+                                Suppressions.in(file).apply(checker.check(file)).findings())
+                        .stream())
+                .toList();
+        RootCauses causes = new RootCauses(reported, severities, each -> lines.applyAsInt(each.path(), each.start()));
+        // javac may stop before it reaches the file of the cause, so no finding can be left to it.
         return finding -> {
             Explained own = compared.explain(finding);
-            return causes.of(finding)
-                    .map(cause -> new Explained(
-                            RootCauses.referringTo(
-                                    own.finding(), cause.path(), lines.applyAsInt(cause.path(), cause.start())),
-                            own.offers()))
-                    .orElse(own);
+            Finding shown = causes.of(finding)
+                    .map(cause -> causes.referringTo(own.finding(), cause))
+                    .orElseGet(() -> causes.alone(own.finding()));
+            return new Explained(shown, own.offers());
         };
     }
 

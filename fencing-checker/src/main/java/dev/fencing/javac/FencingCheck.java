@@ -8,7 +8,6 @@ import com.google.errorprone.fixes.Fix;
 import com.google.errorprone.fixes.SuggestedFix;
 import com.google.errorprone.matchers.Description;
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.tools.javac.main.Arguments;
 import com.sun.tools.javac.util.JCDiagnostic.SimpleDiagnosticPosition;
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.Finding;
@@ -59,7 +58,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                         source,
                         own,
                         state.getElements(),
-                        Compilation.of(state).left())
+                        Compilation.of(state).left()::add)
                 .forEach(finding ->
                         state.reportMatch(description(Compilation.of(state).explained(finding, unit), source)));
         return Description.NO_MATCH;
@@ -75,8 +74,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                     && !state.errorProneOptions().isEnableAllChecksAsWarnings();
         } catch (NoSuchMethodError newer) {
             // Error Prone 2.54 has neither method, so read the arguments of its plugin.
-            return Arguments.instance(state.context).getPluginOpts().stream()
-                    .flatMap(List::stream)
+            return ConfiguredChecks.of(state).arguments().stream()
                     .noneMatch(word -> word.equals("-XepAllDisabledChecksAsWarnings")
                             || (word + ":").startsWith("-Xep:" + rule.id() + ":"));
         }

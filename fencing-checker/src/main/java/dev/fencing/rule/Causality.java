@@ -19,7 +19,7 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
 
     /** What a proof can rely on. */
     public enum Kind {
-        /** The held statuses of a table are declared. */
+        /** The held statuses of a table are declared, or a particular one is. */
         STATUSES,
         /** A method that claims is marked so. */
         CLAIM,
@@ -60,8 +60,10 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
             return finding.causality();
         }
         String table = finding.table().orElse("");
+        Stream<Prerequisite> held =
+                finding.fix().subject().stream().map(status -> Kind.STATUSES.of(table + "=" + status));
         if (finding.fixKind() == FixKind.DECLARE_STATUS) {
-            return NONE.breaking(Stream.of(Kind.STATUSES.of(table)));
+            return NONE.breaking(Stream.of(Kind.STATUSES.of(table))).breaking(held);
         } else if (finding.fixKind() == FixKind.MEND_WORKER) {
             return NONE.needing(Stream.of(Kind.STATUSES.of(table), Kind.WORKER.of(table)));
         } else if (finding.fixKind() == FixKind.MEND_OTHERS) {
@@ -70,9 +72,8 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
                     Kind.STATUSES.of(table), Kind.WORKER.of(table), Kind.STATEMENTS.of(table), Kind.STATEMENTS.of("")));
         }
         return switch (finding.rule()) {
-            // Until the held statuses are right, the fix of any other statement would test the wrong ones.
             case UnfencedClaim, UnfencedAcknowledgement ->
-                new Causality(List.of(Kind.STATEMENTS.of(table)), List.of(Kind.STATUSES.of(table)));
+                NONE.breaking(Stream.of(Kind.STATEMENTS.of(table))).needing(held);
             case UnverifiableSql, UnverifiableWrite, UnparsableSql, UnreadInput ->
                 NONE.breaking(Stream.of(Kind.STATEMENTS.of(table)));
             default -> NONE;

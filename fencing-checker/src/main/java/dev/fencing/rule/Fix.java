@@ -9,7 +9,8 @@ import java.util.stream.Stream;
  * The fix of a finding as a value, from which {@link Finding#remedy} is made. The SQL engine does not know who runs a
  * statement, so it offers a part for each kind of caller. The Java analysis chooses among them. This type is internal.
  *
- * @param subject the declarations that it changes, if that mends other findings too
+ * @param subject the declarations that would mend the finding, and perhaps others: the places that lack a mark, or the
+ *     statuses that would have to be held
  */
 public record Fix(List<Part> parts, List<String> subject) {
 

@@ -11,8 +11,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,27 +35,24 @@ public final class JoinedFindings {
     /** A finding whose cause is in another module of the build stays, because its own module must fail too. */
     public static List<ReportedFinding> of(List<ReportedFinding> open, List<ReportedFinding> ofBuild) {
         List<ReportedFinding> ofModule = withRepeats(open);
-        Map<Finding, ReportedFinding> errors = new LinkedHashMap<>();
+        Map<Finding, ReportedFinding> all = new LinkedHashMap<>();
         Set<String> paths = ofModule.stream().map(each -> each.finding().path()).collect(Collectors.toSet());
         Stream.concat(
                         ofModule.stream(),
                         ofBuild.stream()
                                 .filter(each -> !paths.contains(each.finding().path())))
-                .filter(each -> each.severity() == Severity.ERROR)
-                .forEach(each -> errors.put(each.finding(), each));
-        RootCauses causes = new RootCauses(List.copyOf(errors.keySet()));
-
+                .forEach(each -> all.put(each.finding(), each));
+        Function<Finding, ReportedFinding> reported = each -> Objects.requireNonNull(all.get(each));
+        RootCauses causes = new RootCauses(
+                List.copyOf(all.keySet()),
+                reported.andThen(ReportedFinding::severity),
+                each -> reported.apply(each).place().line());
         List<ReportedFinding> shown = new ArrayList<>();
         Map<ReportedFinding, List<ReportedFinding>> followers = new HashMap<>();
         for (ReportedFinding each : ofModule) {
-            ReportedFinding cause = causes.of(each.finding()).map(errors::get).orElse(null);
+            ReportedFinding cause = causes.of(each.finding()).map(reported).orElse(null);
             if (cause != null && !paths.contains(cause.finding().path())) {
-                shown.add(each.explained(
-                        RootCauses.referringTo(
-                                each.finding(),
-                                cause.finding().path(),
-                                cause.place().line()),
-                        each.offers()));
+                shown.add(each.explained(causes.referringTo(each.finding(), cause.finding()), each.offers()));
             } else if (cause != null && goTogether(each, cause)) {
                 followers.computeIfAbsent(cause, key -> new ArrayList<>()).add(each);
             } else {
@@ -62,6 +61,7 @@ public final class JoinedFindings {
         }
         return shown.stream()
                 .map(each -> with(each, followers.getOrDefault(each, List.of())))
+                .map(each -> each.explained(causes.alone(each.finding()), each.offers()))
                 .toList();
     }
 

@@ -135,7 +135,7 @@ final class ClaimRules {
         RejectedJobWrite rejected = new RejectedJobWrite(
                 declared, origin, counters, protocol, target, setting, moves, nextEpoch(table, wording));
         if (hasNoClaim) {
-            Diagnostic alone = rejected.ofNonJobWriter();
+            Diagnostic alone = rejected.ofNonJobWriter().about(rejected.mendingStatuses());
             return moves.stream().allMatch(Move::needsNoClaim)
                     ? WriteOutcome.of(checkContext(write, table, ClaimVerdict.Sound.UNCLAIMED, wording)
                             .or(() -> protocol.checkOverruling(moves, alone))
@@ -158,7 +158,8 @@ final class ClaimRules {
         } else {
             throw new AssertionError("unknown verdict: " + verdict);
         }
-        return new WriteOutcome(Optional.of(diagnostic), EpochResetRules.isReset(declared, origin));
+        return new WriteOutcome(
+                Optional.of(diagnostic.about(rejected.mendingStatuses())), EpochResetRules.isReset(declared, origin));
     }
 
     /** Checks the queries in a statement that lock a job's row by its epoch. They are the holder's claim checks. */

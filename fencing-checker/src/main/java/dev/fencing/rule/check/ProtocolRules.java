@@ -65,7 +65,7 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
         }
     }
 
-    private static List<String> literals(Tokens at, ClaimSetting setting) {
+    static List<String> literals(Tokens at, ClaimSetting setting) {
         return at.list().stream()
                 .flatMap(token -> token.kind() == TokenKind.PARAMETER
                         ? setting.bound().apply(token).stream()

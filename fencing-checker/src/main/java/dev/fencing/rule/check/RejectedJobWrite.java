@@ -14,8 +14,10 @@ import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.message.ClaimMessages;
 import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
+import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,34 @@ record RejectedJobWrite(
         ClaimSetting setting,
         List<Move> moves,
         String nextEpoch) {
+
+    /** Returns each status in the statement with which it would be correct, if the table declared that as held. */
+    List<String> mendingStatuses() {
+        if (!target.hasStatus()) {
+            return List.of();
+        }
+        return Condition.partsOf(declared.write()).stream()
+                .flatMap(part -> BooleanExpression.conjuncts(part).stream())
+                .filter(part -> part.list().stream().map(part::nameOf).anyMatch(target.statusColumn()::equals))
+                .flatMap(part -> ProtocolRules.literals(part, setting).stream())
+                .distinct()
+                .filter(status -> ClaimProof.check(declared.write(), holding(status), declared.proofRules(), setting)
+                        instanceof ClaimVerdict.Sound)
+                .toList();
+    }
+
+    private ClaimTable holding(String status) {
+        return new ClaimTable(
+                target.name(),
+                target.epochColumn(),
+                target.statusColumn(),
+                List.of(status),
+                target.leaseColumn(),
+                target.declaredKey(),
+                target.holderColumn(),
+                target.leaseKind(),
+                target.hasTicket());
+    }
 
     Diagnostic ofNonJobWriter() {
         Diagnostic ending = ClaimMessages.ofNonJobWriter(protocol.table(), raisedEpoch(), declared.wording());

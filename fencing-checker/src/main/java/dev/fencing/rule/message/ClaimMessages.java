@@ -178,6 +178,7 @@ public final class ClaimMessages {
                                 + " in @ClaimTable, or " + String.join("|", held)
                                 + " as the fourth setting of the option claimTables.")
                 .fixedBy(FixKind.DECLARE_STATUS)
+                .about(List.of(status))
                 .keyed("undeclared", status);
     }
 

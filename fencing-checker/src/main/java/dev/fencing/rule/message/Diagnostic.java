@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param isSummary whether all violations with this diagnostic are reported together, as one finding
  * @param order the order of statements that shows it, if it depends on others
  * @param key the {@link VariantKey} of the problem, without that of the advice
+ * @param subject see {@link Fix#subject}
  */
 public record Diagnostic(
         Rule rule,
@@ -27,7 +28,8 @@ public record Diagnostic(
         List<Edit> edits,
         boolean isSummary,
         Optional<Interleaving> order,
-        String key) {
+        String key,
+        List<String> subject) {
 
     public Diagnostic {
         edits = List.copyOf(edits);
@@ -38,22 +40,22 @@ public record Diagnostic(
     }
 
     public static Diagnostic of(Rule rule, String message, Advice advice) {
-        return new Diagnostic(rule, message, advice, List.of(), false, Optional.empty(), "");
+        return new Diagnostic(rule, message, advice, List.of(), false, Optional.empty(), "", List.of());
     }
 
     /** Creates a diagnostic that several violations share, so that they are reported as one finding. */
     public static Diagnostic summary(Rule rule, String message, String advice) {
-        return new Diagnostic(rule, message, Advice.of(advice), List.of(), true, Optional.empty(), "");
+        return new Diagnostic(rule, message, Advice.of(advice), List.of(), true, Optional.empty(), "", List.of());
     }
 
     /** Returns a copy with other advice and no edits. */
     public Diagnostic withAdvice(Advice other) {
-        return new Diagnostic(rule, message, other, List.of(), false, Optional.empty(), key);
+        return new Diagnostic(rule, message, other, List.of(), false, Optional.empty(), key, subject);
     }
 
     /** Adds to the {@link VariantKey}. */
     public Diagnostic keyed(Object... facts) {
-        return new Diagnostic(rule, message, advice, edits, isSummary, order, key + VariantKey.of(facts));
+        return new Diagnostic(rule, message, advice, edits, isSummary, order, key + VariantKey.of(facts), subject);
     }
 
     /**
@@ -77,26 +79,32 @@ public record Diagnostic(
     }
 
     Diagnostic withAlternative(Fix.Caller caller, Advice alternative) {
-        return new Diagnostic(rule, message, advice.appendLine(caller, alternative), edits, isSummary, order, key);
+        return new Diagnostic(
+                rule, message, advice.appendLine(caller, alternative), edits, isSummary, order, key, subject);
     }
 
     public Diagnostic fixedBy(FixKind kind) {
-        return new Diagnostic(rule, message, advice.as(kind), edits, isSummary, order, key);
+        return new Diagnostic(rule, message, advice.as(kind), edits, isSummary, order, key, subject);
     }
 
     /** Returns a copy that shows the corrected statement instead of instructions. */
     public Diagnostic withStatement(String corrected, List<Edit> sourceEdits) {
-        return new Diagnostic(rule, message, Advice.of(corrected).keyed(corrected), sourceEdits, isSummary, order, key);
+        return new Diagnostic(
+                rule, message, Advice.of(corrected).keyed(corrected), sourceEdits, isSummary, order, key, subject);
+    }
+
+    public Diagnostic about(List<String> declarations) {
+        return new Diagnostic(rule, message, advice, edits, isSummary, order, key, declarations);
     }
 
     Diagnostic shownBy(Interleaving steps) {
-        return new Diagnostic(rule, message, advice, edits, isSummary, Optional.of(steps), key);
+        return new Diagnostic(rule, message, advice, edits, isSummary, Optional.of(steps), key, subject);
     }
 
     /** Returns the finding for a range of a file. */
     public Finding at(String path, int start, int end, Optional<TableName> table) {
         return new Finding(rule, path, start, end, table.map(TableName::toString), message, Optional.empty(), edits)
-                .advising(advice.in(Language.of(path)))
+                .advising(advice.in(Language.of(path)).about(subject))
                 .fixedBy(advice.kind())
                 .shownBy(order)
                 .ofVariants(VariantKey.of(key, advice.key()));

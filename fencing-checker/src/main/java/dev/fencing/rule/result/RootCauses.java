@@ -2,23 +2,41 @@ package dev.fencing.rule.result;
 
 import dev.fencing.rule.Causality;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** Finds the error from which a finding follows, by the {@link Causality} of each. */
+/**
+ * Finds the error from which a finding follows, by the {@link Causality} of each. It is the last step of javac and of
+ * the plugin. Only an error that the user will see can be a cause.
+ */
 public final class RootCauses {
 
     private final Map<Causality.Prerequisite, Finding> breaking = new HashMap<>();
+    private final ToIntFunction<Finding> lines;
 
-    /** If several of the errors break one prerequisite, the first counts. */
-    public RootCauses(List<Finding> errors) {
-        errors.forEach(error ->
-                Causality.of(error).breaks().forEach(prerequisite -> breaking.putIfAbsent(prerequisite, error)));
+    /**
+     * If several errors break one prerequisite, the first counts.
+     *
+     * @param open the findings that neither a suppression nor the baseline accepts
+     * @param severities gives the configured severity of each
+     */
+    public RootCauses(List<Finding> open, Function<Finding, Severity> severities, ToIntFunction<Finding> lines) {
+        this.lines = lines;
+        for (Finding each : open) {
+            if (severities.apply(each) == Severity.ERROR) {
+                Causality.of(each).breaks().forEach(prerequisite -> breaking.putIfAbsent(prerequisite, each));
+            }
+        }
     }
 
     /**
@@ -37,12 +55,31 @@ public final class RootCauses {
     }
 
     /** Returns a finding that is shown apart from its cause, with a fix that leads there. */
-    public static Finding referringTo(Finding finding, String path, int line) {
+    public Finding referringTo(Finding finding, Finding cause) {
         return finding.saying(
                 finding.message(),
-                "This follows from the finding at " + path.substring(path.lastIndexOf('/') + 1) + ":" + line
-                        + ", so mend that first."
+                "This follows from the finding at " + place(cause) + ", so mend that first."
                         + finding.remedy().map(fix -> "\nIf it remains: " + fix).orElse(""));
+    }
+
+    /**
+     * Returns a finding that is a mistake of its own. Until the held statuses are right, its fix may test wrong ones.
+     */
+    public Finding alone(Finding finding) {
+        Finding statuses =
+                breaking.get(Causality.Kind.STATUSES.of(finding.table().orElse("")));
+        boolean isOfJob = finding.rule() == Rule.UnfencedClaim || finding.rule() == Rule.UnfencedAcknowledgement;
+        if (statuses == null || !isOfJob || finding.fixKind() == FixKind.DECLARE_STATUS) {
+            return finding;
+        }
+        return finding.saying(
+                finding.message(),
+                "First declare the status of " + place(statuses) + " and check again, because this fix may change:\n"
+                        + finding.fix().text());
+    }
+
+    private String place(Finding finding) {
+        return finding.path().substring(finding.path().lastIndexOf('/') + 1) + ":" + lines.applyAsInt(finding);
     }
 
     private Optional<Finding> nearest(Finding finding) {

@@ -85,7 +85,10 @@ public final class EpochAdvice {
         }
         Causality links = new CausalLinks(facts, declarations).of(finding, member);
         List<String> unmarked = fitted.fix().subject();
-        if (!unmarked.isEmpty() && claimTable(fitted).isPresent() && !transactions.claims(member)) {
+        if (fitted.fixKind() == FixKind.MARK_EPOCH
+                && !unmarked.isEmpty()
+                && claimTable(fitted).isPresent()
+                && !transactions.claims(member)) {
             links = links.sharing(List.of(Causality.Kind.MARKS.of(fitted.rule().id() + unmarked)));
         }
         return fitted.depending(links);

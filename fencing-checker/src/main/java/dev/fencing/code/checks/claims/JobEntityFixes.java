@@ -91,12 +91,13 @@ final class JobEntityFixes {
         FixKind kind = statement.fixKind() == FixKind.RUN_PLUGIN ? FixKind.MEND_WORKER : statement.fixKind();
         if (hint.isPresent()) {
             return facts.missingMarks(member)
-                    .map(marks -> finding(
-                                    subject() + ", but " + hint.get().problem() + ".", marks.text(), FixKind.MARK_EPOCH)
-                            .advising(marks))
+                    .map(marks -> finding(subject() + ", but " + hint.get().problem() + ".", marks, FixKind.MARK_EPOCH))
                     .orElseGet(() -> of(hint.get()));
         }
-        Finding found = finding(statement.message(), afterLock(statement), kind);
+        Finding found = finding(
+                statement.message(),
+                Fix.of(afterLock(statement)).about(statement.fix().subject()),
+                kind);
         // Several methods may rely on one helper that compares wrongly.
         List<Causality.Prerequisite> shared = CausalLinks.about(
                         Causality.Kind.COMPARISON,
@@ -308,14 +309,18 @@ final class JobEntityFixes {
     }
 
     private Finding finding(String message, String fix, FixKind kind) {
+        return finding(message, Fix.of(fix), kind);
+    }
+
+    private Finding finding(String message, Fix fix, FixKind kind) {
         Finding found = new Problem(
                         write.claims() ? Rule.UnfencedClaim : Rule.UnfencedAcknowledgement,
                         write.at().span(),
                         Optional.of(table.name().toString()),
                         message,
-                        Optional.of(fix))
-                .fixedBy(kind)
-                .in(member.in().file());
+                        Optional.empty())
+                .in(member.in().file())
+                .withFix(kind, fix);
         return found.depending(Causality.of(found)
                 .breaking(CausalLinks.about(
                         Causality.Kind.CHANGES,
