@@ -1,0 +1,34 @@
+package dev.fencing.javac;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.BugPattern.SeverityLevel;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ConfiguredChecksTest {
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        -XepExcludedPaths:.*/old/.*,                OFF
+        -XepExcludedPaths:.*/generated/.*,          ERROR
+        -XepDisableAllChecks,                       OFF
+        -XepDisableAllChecks -Xep:UnfencedClaim,    ERROR
+        -Xep:UnfencedClaim -Xep:UnfencedClaim:OFF,  OFF
+        -Xep:UnfencedWrite:OFF,                     ERROR
+        """)
+    void theArgumentsCanHideAnError(String arguments, Severity expected) {
+        Finding finding = new Finding(
+                Rule.UnfencedClaim, "file:///shop/old/Jobs.java", 0, 0, Optional.empty(), "", Optional.empty());
+        ConfiguredChecks checks =
+                new ConfiguredChecks(List.of(arguments.split(" ", -1)), Map.of("UnfencedClaim", SeverityLevel.ERROR));
+
+        assertThat(checks.severity(finding)).isEqualTo(expected);
+    }
+}
