@@ -5,12 +5,15 @@ import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -51,6 +54,30 @@ public final class SharedObjects {
         return found;
     }
 
+    /**
+     * The same for an object that is changed. A summary does not say which field of its receiver a callee uses, so
+     * {@code this} also stands for the objects of some types that the member keeps in its fields.
+     */
+    public List<Expression> changedThrough(TypedBody body, Expression object, Predicate<StaticType> types) {
+        List<Expression> all = new ArrayList<>(behind(body, object));
+        if (Trees.isItself(object)) {
+            keptInFields(body, field -> true).stream()
+                    .filter(kept -> types.test(body.type(kept)))
+                    .forEach(kept -> all.addAll(behind(body, kept)));
+        }
+        return all;
+    }
+
+    /** Returns the values that a member assigns to some fields of its own object. */
+    private static List<Expression> keptInFields(TypedBody body, Predicate<KnownField> fields) {
+        return body.syntax()
+                .nodes(Expression.Assignment.class)
+                .filter(each ->
+                        body.types().ownField(each.target()).filter(fields).isPresent())
+                .map(Expression.Assignment::value)
+                .toList();
+    }
+
     /** Returns the positions of the member's parameters, and of its receiver, among those expressions. */
     List<Integer> operandsBehind(TypedBody body, Expression object) {
         return behind(body, object).stream()
@@ -89,6 +116,10 @@ public final class SharedObjects {
             sources.addAll(ofCall(body, call));
         } else if (!Trees.nameOf(value).isEmpty() && body.field(value).isPresent()) {
             sources.add(body.receiver(value));
+            body.types()
+                    .ownField(value)
+                    .ifPresent(field -> sources.addAll(
+                            keptInFields(body, each -> each.qualifiedName().equals(field.qualifiedName()))));
         }
         return sources;
     }

@@ -134,7 +134,7 @@ final class ReplacedEpochs {
     private void replace(TypedBody typed, Expression code, Expression object, Value foreign) {
         SharedObjects shared = SharedObjects.of(CallGraph.of(body.module()));
         BodySyntax syntax = typed.syntax();
-        Set<Span> changed = places(typed, shared.behind(typed, object));
+        Set<Span> changed = places(typed, shared.changedThrough(typed, object, evaluator.objects()::carries));
         Predicate<Expression> isAffected = each -> evaluator.objects().carries(typed.type(each))
                 && !Collections.disjoint(changed, places(typed, shared.behind(typed, each)));
         for (LocalVariable local : syntax.variables()) {

@@ -5,6 +5,8 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FieldStores;
+import dev.fencing.code.calls.SharedObjects;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.dataflow.EpochObjects;
@@ -284,6 +286,34 @@ public final class UntracedEpoch {
                 .ifPresent(change -> pending.add(step.to(new Mention(use.member(), change))));
     }
 
+    /** Follows what earlier code may have stored as the epoch of a variable's object, under whatever name. */
+    private void ofEarlierStores(Step step, TypedBody body) {
+        Expression name = step.use().at();
+        BodySyntax syntax = body.syntax();
+        EpochObjects objects = new EpochObjects(model.module());
+        String type = body.type(name).name();
+        if (syntax.variable(name).isEmpty()
+                || !objects.epochFields(type).contains(step.field())
+                || model.claims(body.member())) {
+            return;
+        }
+        FieldStores stores = FieldStores.of(
+                graph, model.module().fieldSignature(type, step.field()).orElseThrow());
+        Budget.spend(syntax.expressions().size());
+        List<FieldStores.Store> earlier = syntax.expressions().stream()
+                .filter(code -> code.span().end() < name.span().start())
+                .flatMap(code -> stores.at(body, code).stream())
+                .filter(store -> SharedObjects.of(graph).changedThrough(body, store.object(), objects::carries).stream()
+                        .anyMatch(each -> syntax.variable(each).equals(syntax.variable(name))))
+                .toList();
+        for (FieldStores.Store store : earlier) {
+            isRefuted |= store.source().isEmpty();
+            store.source()
+                    .ifPresent(source -> pending.add(
+                            step.in(store.sourceField().orElse(""), true).to(source)));
+        }
+    }
+
     private void ofVariable(Step step, TypedBody body) {
         Member member = body.member();
         Expression name = step.use().at();
@@ -305,6 +335,7 @@ public final class UntracedEpoch {
         new Usages(model.module()).definitions(step.use()).forEach(each -> pending.add(step.to(each)));
         syntax.usesOf(name).forEach(each -> ofContents(step, new Mention(member, each)));
         syntax.inputOf(name).ifPresent(callback -> ofInput(step, body, callback));
+        ofEarlierStores(step, body);
         int position = graph.parameter(step.use());
         if (position >= 0) {
             isMarked |= model.callee(member).epochs().contains(position);
