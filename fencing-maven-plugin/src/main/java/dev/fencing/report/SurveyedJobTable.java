@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param counting the claims that can return no more than a count
  * @param workers the jobs that claim its rows, or work on a claimed one, each with the worst verdict on its statements
  * @param testCalls the calls that give a takeover test its worker and reaper
+ * @param doubts why a setting may be wrong, by its name in the annotation
  */
 public record SurveyedJobTable(
         ClaimTable table,
@@ -28,8 +29,8 @@ public record SurveyedJobTable(
         List<String> counting,
         List<Judged> statements,
         Map<String, Verdict> workers,
-        String testCalls) {
-
+        String testCalls,
+        Map<String, String> doubts) {
     /** Whether the table has an epoch or ticket, or else where to keep one. */
     public enum Token {
         PRESENT,
@@ -102,7 +103,8 @@ public record SurveyedJobTable(
                 List.of(),
                 List.of(),
                 workers,
-                testCalls);
+                testCalls,
+                Map.of());
     }
 
     public boolean hasToken() {
@@ -223,14 +225,20 @@ public record SurveyedJobTable(
                         setting("statusColumn", List.of(table.statusColumn())),
                         setting("claimedStatuses", table.claimedStatuses()),
                         setting("leaseColumn", List.of(table.leaseColumn())),
-                        table.hasHeartbeat() ? "leaseKind = LeaseKind.HEARTBEAT" : "",
+                        table.hasHeartbeat() ? "leaseKind = LeaseKind.HEARTBEAT" + doubt("leaseKind") : "",
                         setting("holderColumn", table.holderColumn().stream().toList()))
                 .filter(each -> !each.isEmpty())
                 .collect(Collectors.joining(", ", "@ClaimTable(", ")"));
     }
 
-    private static String setting(String name, List<String> values) {
+    private String doubt(String setting) {
+        String doubt = doubts.get(setting);
+        // A status is the user's text, which must not end the comment, even by a Unicode escape.
+        return doubt == null ? "" : " /* unsure: " + doubt.replaceAll("[*\\\\]", "?") + " */";
+    }
+
+    private String setting(String name, List<String> values) {
         String list = values.stream().map(Survey::quoted).collect(Collectors.joining(", "));
-        return values.isEmpty() ? "" : name + " = " + (values.size() == 1 ? list : "{" + list + "}");
+        return values.isEmpty() ? "" : name + " = " + (values.size() == 1 ? list : "{" + list + "}") + doubt(name);
     }
 }

@@ -41,6 +41,7 @@ final class CallOrder implements StatementOrder {
 
     private final CallGraph graph;
     private final List<JobList.Run> runs;
+    private final MemoryQueues queues;
     private final Map<SurveyedStatement, List<Site>> own = new HashMap<>();
     private final Map<SurveyedStatement, Map<Member, List<Span>>> leading = new HashMap<>();
     private final Map<Member, List<Site>> callers = new HashMap<>();
@@ -49,6 +50,7 @@ final class CallOrder implements StatementOrder {
     CallOrder(CallGraph graph, List<JobList.Run> runs) {
         this.graph = graph;
         this.runs = runs;
+        this.queues = new MemoryQueues(graph);
     }
 
     void add(SurveyedStatement statement, List<Site> sites) {
@@ -96,6 +98,7 @@ final class CallOrder implements StatementOrder {
                     || (wanted == other && wanted >= 0 && !earlier.get(0).isQuery())) {
                 return true;
             } else if (other < 0) {
+                queues.feeding(site).forEach(pending::add);
                 callers(site.member()).forEach(pending::add);
             }
         }

@@ -71,11 +71,13 @@ public final class UniqueKeyRules {
     /** Whether a statement declares that no two rows agree in all of some columns. */
     public static boolean makesUnique(Tokens tokens, List<String> key) {
         // A partial index lets a finished job and a new one share their key.
-        if (!tokens.isAny(0, "CREATE", "ALTER") || tokens.hasAny("WHERE")) {
-            return false;
-        }
+        return tokens.isAny(0, "CREATE", "ALTER") && !tokens.hasAny("WHERE") && hasUnique(tokens, 1, key);
+    }
+
+    /** The same for a part of such a statement, from one of its tokens on. */
+    public static boolean hasUnique(Tokens tokens, int from, List<String> key) {
         TokenCursor cursor = TokenCursor.of(tokens);
-        for (int at = 1; at < tokens.size(); at++) {
+        for (int at = from; at < tokens.size(); at++) {
             if (key.contains(tokens.nameOf(tokens.get(at))) && isUniqueColumn(tokens, cursor, at)) {
                 return true;
             } else if (tokens.isAny(at, "UNIQUE", "PRIMARY")) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A write from which the survey infers job tables.
@@ -41,7 +42,7 @@ public record SeenUpdate(
         boolean isTopLevel = write.writeScope().kind() == WriteScope.Kind.SCRIPT;
         List<Assignment> changes = assignments(write);
         List<Assignment> assignments = changes.isEmpty() ? inserted(write) : changes;
-        if ((assignments.isEmpty() && !(write instanceof Write.Delete))
+        if ((assignments.isEmpty() && !(write instanceof Write.Delete) && !deletesMatches(write))
                 || (isTopLevel && !origin.canBindEpoch(step.hasParameters()))) {
             return Optional.empty();
         }
@@ -76,7 +77,19 @@ public record SeenUpdate(
                 .toList();
     }
 
+    private static boolean deletesMatches(Write write) {
+        return write instanceof Write.Merge merge
+                && merge.branches().stream().anyMatch(Write.Branch.Deletes.class::isInstance);
+    }
+
     private static List<Assignment> assignments(Write write) {
+        if (write instanceof Write.Merge merge) {
+            return merge.branches().stream()
+                    .flatMap(each -> each instanceof Write.Branch.Updates updates
+                            ? updates.assignments().stream()
+                            : Stream.empty())
+                    .toList();
+        }
         if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {
             return upsert.assignments();
         }

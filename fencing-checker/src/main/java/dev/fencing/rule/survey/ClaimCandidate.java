@@ -181,7 +181,7 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
         // A poll asks for any waiting row, and not for those of one customer or order.
         return !table.order().jobs(claim).isEmpty()
                 && (isProtocol
-                        || table.withChoosing(claim)
+                        || withPolls()
                                 .anyMatch(each -> waits(each)
                                         && (each.isQuery() || each.skipsLocked())
                                         && each.tested().noneMatch(each::isGiven)))
@@ -207,6 +207,30 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
                                 && table.changes().stream()
                                         .anyMatch(each ->
                                                 each.compares(column) || each.stores(column, StoredValue.Kind.NULL)));
+    }
+
+    /**
+     * Whether it stores the status that an earlier claim waits for, as a retry does. A claim after its reaper does so
+     * too, but it asks for a waiting row, and needs no failure.
+     */
+    boolean givesBackTo(ClaimCandidate earlier) {
+        return hasStatus()
+                && status.equals(earlier.status())
+                && !held.equals(earlier.held())
+                && table.withChoosing(earlier.claim())
+                        .anyMatch(each -> each.accepted(status).containsAll(held))
+                && ((!takesWaiting() && !earlier.claim().testsAge(lease))
+                        || !table.order().followsWithoutFailure(claim, List.of(earlier.claim()), List.of()));
+    }
+
+    /** A claim that tests the status again belongs to its poll even if other rows are changed in between. */
+    private Stream<SurveyedStatement> withPolls() {
+        if (!waits(claim)) {
+            return table.withChoosing(claim);
+        }
+        return table.all().stream()
+                .filter(each -> each.equals(claim)
+                        || (each.isQuery() && table.order().follows(claim, List.of(each), List.of())));
     }
 
     private boolean waits(SurveyedStatement statement) {

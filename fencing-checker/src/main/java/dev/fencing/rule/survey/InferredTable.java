@@ -3,6 +3,7 @@ package dev.fencing.rule.survey;
 import dev.fencing.rule.JobStep;
 import dev.fencing.table.ClaimTable;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
  * @param holderFitsTicket whether each claim could store a new value in the holder's column, because no statement
  *     selects jobs by the holder alone
  * @param workers the jobs that claim its rows, or work on a claimed one
+ * @param doubts why a setting may be wrong, by its name in the annotation
  */
 public record InferredTable(
         ClaimTable table,
@@ -19,7 +21,8 @@ public record InferredTable(
         boolean holderFitsTicket,
         Takeover takeover,
         List<Step> steps,
-        Set<String> workers) {
+        Set<String> workers,
+        Map<String, String> doubts) {
     /** Whether a worker can lose its job. */
     public enum Takeover {
         BY_AGE,

@@ -4,7 +4,9 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.TableOptions;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -43,14 +45,16 @@ public final class JobTableInference {
                                 leases.stream().map(lease -> new ClaimCandidate(table, write, status, lease))))
                 .filter(ClaimCandidate::isPlausible)
                 .toList();
-        return candidates.stream()
+        List<ClaimCandidate> readings = candidates.stream()
                 .filter(each -> !continuesAnother(each, candidates))
+                .toList();
+        return readings.stream()
                 .max(Comparator.comparing((ClaimCandidate each) -> each.claim().changesRow())
                         .thenComparing(ClaimCandidate::hasLease)
                         .thenComparingLong(ClaimCandidate::evidence))
                 .map(ClaimCandidate::withStatusOfInsert)
                 .map(best ->
-                        new JobTableInference(best).inferred(name, keys.get().usedBy(best)));
+                        new JobTableInference(best).inferred(name, keys.get().usedBy(best), readings));
     }
 
     /**
@@ -86,16 +90,16 @@ public final class JobTableInference {
         boolean mayBeRetry = !one.hasLease()
                 || (one.claim().fills(one.lease()) && !one.claim().stores(one.lease(), StoredValue.Kind.NOW));
         return all.stream()
-                .anyMatch(other -> (mayBeRetry || other.hasLease())
+                .anyMatch(other -> (one.givesBackTo(other)
+                                || ((mayBeRetry || other.hasLease()) && other.evidence() >= one.evidence()))
                         && other.claim().changesRow()
                         && !other.claim().equals(one.claim())
                         && !one.takeovers().contains(one.claim())
-                        && other.evidence() >= one.evidence()
                         && one.table().order().follows(one.claim(), List.of(other.claim()), List.of())
                         && !one.table().order().follows(other.claim(), List.of(one.claim()), List.of()));
     }
 
-    private InferredTable inferred(TableName name, List<String> key) {
+    private InferredTable inferred(TableName name, List<String> key, List<ClaimCandidate> readings) {
         List<String> marks = claim.assigned()
                 .filter(column -> !key.contains(column)
                         && !column.equals(best.lease())
@@ -141,7 +145,33 @@ public final class JobTableInference {
                                 isHeartbeat ? ClaimTable.LeaseKind.HEARTBEAT : ClaimTable.LeaseKind.UNKNOWN,
                                 token.filter(this::isTicket).isPresent()),
                         token.isPresent())
-                .table();
+                .table(doubts(lease, isHeartbeat, readings));
+    }
+
+    /** Says why a setting may be wrong: the statements do not show it, or another reading has as much evidence. */
+    private Map<String, String> doubts(String lease, boolean isHeartbeat, List<ClaimCandidate> readings) {
+        Map<String, String> doubts = new HashMap<>();
+        if (!best.hasLease()) {
+            doubts.put("leaseColumn", "no statement tests the age of a held job");
+        } else if (!claim.assigns(lease)) {
+            doubts.put("leaseColumn", "the claim is not seen to store it");
+        } else if (isHeartbeat && !claim.stores(lease, StoredValue.Kind.NOW)) {
+            doubts.put("leaseKind", "remove it if the claim stores a time in the future");
+        }
+        for (ClaimCandidate other : readings) {
+            if (other.evidence() < best.evidence()) {
+                continue;
+            }
+            if (other.hasLease() && !other.lease().equals(lease)) {
+                doubts.put("leaseColumn", "it may be " + other.lease());
+            }
+            if (other.hasStatus() && !other.status().equals(best.status())) {
+                doubts.put("statusColumn", "it may be " + other.status());
+            } else if (!held().containsAll(other.held())) {
+                doubts.put("claimedStatuses", "a job may be held in " + String.join(" or ", other.held()));
+            }
+        }
+        return doubts;
     }
 
     /** Whether a statement makes the same move as the best claim. */

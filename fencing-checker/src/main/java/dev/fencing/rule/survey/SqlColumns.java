@@ -33,6 +33,7 @@ public final class SqlColumns {
         "STATEMENT_TIMESTAMP",
         "UTC_TIMESTAMP",
         "LOCALTIMESTAMP",
+        "LOCAL",
         "SYSDATE",
         "SYSTIMESTAMP",
         "GETDATE",
@@ -92,8 +93,14 @@ public final class SqlColumns {
         boolean isCondition = false;
         for (int i = 0; i < all.size(); i++) {
             // MySQL's upsert has its condition in IF(…).
-            isCondition = all.isAny(i, "WHERE", "IF") || (isCondition && !all.isAny(i, "SET", "ORDER"));
-            if (isCondition && all.get(i).isName() && !all.isAny(i + 1, ".", "(") && !all.isAny(i, CLOCKS)) {
+            isCondition = all.isAny(i, "WHERE", "IF")
+                    || (all.is(0, "MERGE") && all.is(i, "ON"))
+                    || (isCondition && !all.isAny(i, "SET", "ORDER"));
+            if (isCondition
+                    && all.get(i).isName()
+                    && !all.isAny(i + 1, ".", "(")
+                    && !all.isAny(i, CLOCKS)
+                    && !all.isAny(i - 1, "::", "AS", "LOCAL")) {
                 addTests(i, tests);
             }
         }
@@ -111,9 +118,11 @@ public final class SqlColumns {
                                 || all.get(i).kind() == TokenKind.HOLE);
     }
 
-    private void addTests(int at, List<ColumnTest> tests) {
-        String column = columns.apply(all.nameOf(all.get(at)));
-        int before = all.is(at - 1, ".") ? at - 3 : at - 1;
+    private void addTests(int name, List<ColumnTest> tests) {
+        String column = columns.apply(all.nameOf(all.get(name)));
+        int before = all.is(name - 1, ".") ? name - 3 : name - 1;
+        // In status::text and CAST(status AS text), the operator follows the type.
+        int at = all.is(name + 1, "::") ? name + 2 : all.is(name + 1, "AS") && all.is(name + 3, ")") ? name + 3 : name;
         if (all.is(before, "OR")
                 && !tests.isEmpty()
                 && !tests.get(tests.size() - 1).column().equals(column)

@@ -6,6 +6,7 @@ import dev.fencing.rule.survey.InferredTable.Takeover;
 import dev.fencing.table.ClaimTable;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +33,7 @@ final class StatementRoles {
         this.seesWorker = best.ends().anyMatch(each -> !claims.contains(each) && order.follows(each, claims, reaping));
     }
 
-    InferredTable table() {
+    InferredTable table(Map<String, String> doubts) {
         List<SurveyedStatement> ofWorker =
                 table.changes().stream().filter(this::isOfWorker).toList();
         // A holder or ticket is stored for other transactions to see, so such a claim commits.
@@ -60,7 +61,8 @@ final class StatementRoles {
                 steps,
                 Stream.concat(claims.stream(), ofWorker.stream())
                         .flatMap(each -> order.jobs(each).stream())
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                doubts);
     }
 
     /**

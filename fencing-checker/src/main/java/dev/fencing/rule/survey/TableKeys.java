@@ -1,13 +1,11 @@
 package dev.fencing.rule.survey;
 
-import dev.fencing.rule.check.UniqueKeyRules;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,10 +18,9 @@ public record TableKeys(List<String> primary, Predicate<List<String>> isUnique) 
 
     /** Takes the unique keys from those statements that create or alter the table, or an index on it. */
     public static TableKeys of(TableName table, List<String> primary, List<Tokens> statements) {
-        List<Tokens> own =
-                statements.stream().filter(each -> defines(each, table)).toList();
-        return new TableKeys(
-                primary, columns -> own.stream().anyMatch(each -> UniqueKeyRules.makesUnique(each, columns)));
+        KeyHistory history = new KeyHistory(table, primary);
+        statements.forEach(history::apply);
+        return history.keys();
     }
 
     /**
@@ -68,11 +65,5 @@ public record TableKeys(List<String> primary, Predicate<List<String>> isUnique) 
             }
         }
         return key;
-    }
-
-    private static boolean defines(Tokens statement, TableName table) {
-        return IntStream.range(0, statement.size())
-                .takeWhile(at -> !statement.isAny(at, "(", "ADD"))
-                .anyMatch(at -> statement.nameOf(statement.get(at)).equals(table.name()));
     }
 }

@@ -128,7 +128,8 @@ public final class JobTableSurvey {
                             .map(step -> judged(table, step, faults))
                             .toList(),
                     workers(table, faults),
-                    each.testCalls()));
+                    each.testCalls(),
+                    table.doubts()));
         }
         return new Result(
                 tables,
@@ -275,7 +276,7 @@ public final class JobTableSurvey {
     }
 
     private Stream<ParsedScript> scripts(TableName table) {
-        Pattern named = Pattern.compile(table.name(), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
+        Pattern named = Pattern.compile(Pattern.quote(table.name()) + "|DROP\\s+INDEX", Pattern.CASE_INSENSITIVE);
         return group.stream()
                 .map(LoadedModule::inputs)
                 .flatMap(inputs -> Stream.concat(
