@@ -123,6 +123,12 @@ final class RelativeTimeParser {
         if (isLease.test(value)) {
             return RelativeTime.of(RelativeTime.Base.LEASE);
         }
+        // JPQL and HQL also have clocks of two words, such as LOCAL DATETIME.
+        if (value.size() == 2
+                && value.isAny(0, "LOCAL", "OFFSET", "CURRENT")
+                && value.isAny(1, "DATETIME", "TIMESTAMP", "DATE")) {
+            return RelativeTime.of(RelativeTime.Base.DATABASE_CLOCK);
+        }
         if (value.size() > 1) {
             return StatusValue.derived(TermParser.parse(value), scope)
                     .filter(rows -> rows.size() == 1)

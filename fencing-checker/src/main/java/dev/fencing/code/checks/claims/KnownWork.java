@@ -7,6 +7,8 @@ import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.checks.jobs.EffectCalls;
+import dev.fencing.code.commit.Position;
+import dev.fencing.code.commit.program.AssumedSql;
 import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
@@ -34,6 +36,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.StatementRole;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -82,7 +85,32 @@ public final class KnownWork {
                 at,
                 "a worker that has lost its job writes and sends nothing for it afterwards, also in the callers");
         return Budget.separately(() -> isAbsent(member, at)).orElse(false)
-                && model.assumptions().settle(rule, member, at, Set.of(doubt));
+                && model.assumptions().settle(rule, member, at, withAssumedChecks(doubt));
+    }
+
+    /** A statement whose meaning is only assumed is no claim check without that assumption, so both are needed. */
+    private Set<Doubt> withAssumedChecks(Doubt doubt) {
+        Set<Doubt> doubts = new HashSet<>(Set.of(doubt));
+        Worklist<Position> pending = Worklist.of(List.of(new Position(doubt.member(), doubt.at())));
+        for (Position code : pending) {
+            TypedBody body = model.graph().body(code.member());
+            if (!code.member().hasBody()
+                    && model.statementsIn(code.member()).stream().anyMatch(StatementRole::isAssumedCheck)) {
+                doubts.add(AssumedSql.doubtAbout(Position.of(code.member())));
+            }
+            for (Expression.Call call : body.syntax().calls()) {
+                if (code.span().contains(call.span()) && checks(body, call)) {
+                    body.targets(call)
+                            .forEach(each ->
+                                    pending.add(new Position(each, each.method().span())));
+                    if (body.targets(call).isEmpty()
+                            && rolesOf(body, call).stream().anyMatch(StatementRole::isAssumedCheck)) {
+                        doubts.add(AssumedSql.doubtAbout(new Position(code.member(), call.span())));
+                    }
+                }
+            }
+        }
+        return doubts;
     }
 
     private boolean isAbsent(Member member, Span at) {
@@ -140,7 +168,7 @@ public final class KnownWork {
 
     private boolean hasWorkAround(Caller site, boolean onlyThrows) {
         TypedBody body = model.graph().body(site.member());
-        List<Statement> following = following(site, site.call(), onlyThrows);
+        List<Statement> following = following(site, site.call(), onlyThrows, resultAfterCheck(body, site.call()));
         // If the call runs again for the same job, so does the work inside it.
         Predicate<Expression> follows =
                 work -> following.stream().anyMatch(each -> each.span().contains(work.span()))
@@ -181,17 +209,37 @@ public final class KnownWork {
     private boolean hasEarlierWork(Caller site) {
         return workIn(site.member())
                 .anyMatch(work -> !site.call().span().contains(work.span())
-                        && following(site, work, false).stream()
+                        && following(site, work, false, Optional.empty()).stream()
                                 .anyMatch(
                                         each -> each.span().contains(site.call().span())));
     }
 
-    private List<Statement> following(Caller site, Expression start, boolean onlyThrows) {
+    /** Returns the literal that a helper returns on every path that has run a claim check, as a flag for its caller. */
+    private Optional<String> resultAfterCheck(TypedBody caller, Expression.Call call) {
+        List<Member> targets = caller.targets(call);
+        if (targets.size() != 1
+                || !targets.get(0).hasBody()
+                || targets.get(0).isCompiled()
+                || call.arguments().stream().anyMatch(Trees::isFunction)) {
+            return Optional.empty();
+        }
+        TypedBody helper = model.graph().body(targets.get(0));
+        Statement code = helper.member().method().body().orElseThrow();
+        List<Optional<String>> results = helper.syntax().calls().stream()
+                .filter(each -> checks(helper, each))
+                .map(each -> new FollowingCode(helper.syntax(), each, loop -> false, any -> true)
+                        .in(code, true, true, Optional.empty())
+                        .result())
+                .distinct()
+                .toList();
+        return results.size() == 1 ? results.get(0) : Optional.empty();
+    }
+
+    private List<Statement> following(Caller site, Expression start, boolean onlyThrows, Optional<String> result) {
         FollowingCode search = new FollowingCode(
                 model.graph().body(site.member()).syntax(), start, loop -> isOwnJob(site, loop.span()), any -> true);
         return codeAround(site)
-                .map(code -> search.in(code, !onlyThrows, onlyThrows, Optional.empty())
-                        .statements())
+                .map(code -> search.in(code, !onlyThrows, onlyThrows, result).statements())
                 .orElse(List.of());
     }
 

@@ -31,8 +31,30 @@ import java.util.stream.Stream;
 public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
 
     Set<ClaimId> ofStatement(Collection<Tracked> key, Tracked epoch, ExecutedSql.Sql sql, Invocation call) {
+        return ofValues(key, epoch, boundEpoch(sql, call), Tracked.from(call.operands()));
+    }
+
+    /**
+     * Whether the user assumes that a value is the ticket of a batch, which the caller has given to the claim and kept.
+     * The key must be one element of the batch, so that {@link ClaimKeys} tells its rows apart.
+     */
+    boolean isKeptTicket(Collection<Tracked> key, Tracked ticket, ExecutedSql.Sql sql, Invocation call) {
+        return ticket.exact()
+                && keys.isOnlyArgument(ticket)
+                && !key.isEmpty()
+                && key.stream()
+                        .allMatch(each ->
+                                each.identity().flatMap(Identity::collection).isPresent())
+                && isGranted(boundEpoch(sql, call));
+    }
+
+    private boolean isGranted(Stream<Mention> written) {
+        return written.anyMatch(each -> model.assumptions().grant(UntracedEpoch.doubtsAbout(each, model)));
+    }
+
+    private Stream<Mention> boundEpoch(ExecutedSql.Sql sql, Invocation call) {
         Member sender = call.frame().member();
-        Stream<Mention> written = sql.epochAt().stream()
+        return sql.epochAt().stream()
                 .flatMap(at -> call.targets().isEmpty()
                         ? model.expressionAt(sender.in().file(), at).stream()
                         : call.positions()
@@ -42,7 +64,6 @@ public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
                                         .anyMatch(each -> each.span().equals(at)))
                                 .mapToObj(i -> new Mention(
                                         sender, call.call().arguments().get(i))));
-        return ofValues(key, epoch, written, Tracked.from(call.operands()));
     }
 
     /** One operand of a comparison in Java is the row's epoch, which is refuted because a query has read it. */
@@ -78,10 +99,7 @@ public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
         Set<ClaimId> claims = ofOneJob(Tracked.from(values.stream()
                 .map(each -> each.claims().isEmpty() ? otherwise : each)
                 .toList()));
-        return !claims.isEmpty()
-                        && written.anyMatch(each -> model.assumptions().grant(UntracedEpoch.doubtsAbout(each, model)))
-                ? claims
-                : Set.of();
+        return !claims.isEmpty() && isGranted(written) ? claims : Set.of();
     }
 
     /**

@@ -68,10 +68,15 @@ public record CheckedClaims(
         Map<String, Tracked> key = new LinkedHashMap<>();
         check.key().forEach((column, parameter) -> key.put(column, valueOf(sql, parameter, call, state)));
         // Outside a transaction, a check protects no other statement, so it needs no assumption.
-        Supplier<Set<ClaimId>> assumed = () -> state.on(connection).isPresent() || check.isAssumed()
-                ? assumed().ofStatement(key.values(), epoch, sql, call)
-                : Set.of();
-        if (!isEpochOfOneClaim(epoch) && assumed.get().isEmpty()) {
+        boolean mayAssume = state.on(connection).isPresent() || check.isAssumed();
+        Supplier<Set<ClaimId>> assumed =
+                () -> mayAssume ? assumed().ofStatement(key.values(), epoch, sql, call) : Set.of();
+        boolean isOfClaim = isEpochOfOneClaim(epoch)
+                || (mayAssume
+                        && check.table().hasTicket()
+                        && check.hasKey()
+                        && assumed().isKeptTicket(key.values(), epoch, sql, call));
+        if (!isOfClaim && assumed.get().isEmpty()) {
             flaws.flaw(Gap.otherEpoch(call.frame().member()));
             return Set.of();
         }
@@ -85,7 +90,7 @@ public record CheckedClaims(
         if (!check.table().hasTicket() && !model.claimMethods().mayAlwaysClaim(check.table(), check.constantKey())) {
             return flawed(call, "selects its row by a constant that is not known to be the key of the claim");
         }
-        Set<ClaimId> proved = isEpochOfOneClaim(epoch) ? ofKey(check.table(), key, check.hasKey(), epoch) : Set.of();
+        Set<ClaimId> proved = isOfClaim ? ofKey(check.table(), key, check.hasKey(), epoch) : Set.of();
         Set<ClaimId> claims = proved.isEmpty() ? assumed.get() : proved;
         if (claims.isEmpty()) {
             flaws.flaw(Gap.otherKey(call.frame().member()));

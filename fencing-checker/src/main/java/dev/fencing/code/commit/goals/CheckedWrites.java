@@ -116,9 +116,8 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                         && (reach.check() == Reach.Check.PROVED || addsTransaction(member));
         return verdicts.computeIfAbsent(new Question(member, code.span(), reach.table(), mayProve), key -> {
             List<Site> unproved = mayProve ? unproved(member, code, reach.table()) : null;
-            if (unproved != null
-                    ? isProved(member, code, reach.table(), Set.of())
-                    : isProvedInCallers(member, code, reach.table())) {
+            if ((mayProve && isProved(member, code, reach.table(), Set.of()))
+                    || isProvedInCallers(member, code, reach.table())) {
                 return Reach.Check.PROVED;
             }
             boolean isCompiled = unproved != null
@@ -190,6 +189,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 Premise.SAME_TRANSACTION, member, code.span(), "the method always runs in a transaction of its caller");
         return !callers.isEmpty()
                 && model.callees(member).anyMatch(model::claims)
+                && !model.claimMethods().startsOwnJob(member)
                 && EntryPoints.of(model.graph()).of(member).isEmpty()
                 && model.assumptions().covers(Premise.SAME_TRANSACTION, member)
                 && callers.stream()

@@ -19,6 +19,7 @@ import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Cases;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -263,6 +264,9 @@ record StatementInterpreter(Interpreter run) {
                 starts.add(State.where(tests, true));
                 unmatched = State.merge(State.where(tests, false));
             }
+            if (namesEveryConstant(frame, selector, cases)) {
+                unmatched = List.of();
+            }
             List<State> open = List.of();
             for (int i = 0; i < cases.size(); i++) {
                 Statement.Case each = cases.get(i);
@@ -285,6 +289,30 @@ record StatementInterpreter(Interpreter run) {
         results.addAll(exhaustive ? frame.exits().take(Exits.Kind.YIELD, UNLABELLED) : List.of());
         frame.exits().all().forEach(outer.exits()::add);
         return State.Result.merge(results);
+    }
+
+    /** No value passes a switch that names each constant of its enum, because null makes it throw. */
+    private boolean namesEveryConstant(Frame frame, Expression selector, List<Statement.Case> cases) {
+        StaticType type = frame.body().type(selector);
+        ProgramIndex module = run.model.module();
+        // A default case may also take null.
+        if (type.guessed()
+                || cases.stream()
+                        .anyMatch(each ->
+                                each.labels().isEmpty() || Cases.guard(each).isPresent())) {
+            return false;
+        }
+        List<String> constants = module.type(type.name()).filter(ProgramIndex.Known::isEnum).stream()
+                .flatMap(ProgramIndex.Known::fields)
+                .filter(each -> module.typeOf(each).equals(type.name()))
+                .map(each -> each.field().name())
+                .toList();
+        return !constants.isEmpty()
+                && cases.stream()
+                        .flatMap(each -> each.labels().stream())
+                        .map(Trees::nameOf)
+                        .toList()
+                        .containsAll(constants);
     }
 
     /** Tests a case like the condition of an {@code if}. The default case gets only what all others have left. */

@@ -28,14 +28,15 @@ public record AssumedSql(TransactionModel model) {
                                 || body.operations(call).stream().anyMatch(Operation.Binds.class::isInstance))
                         .anyMatch(call -> passesEpoch(member, call))
                 : model.links().to(member).stream().allMatch(link -> passesEpoch(link.caller(), link.call()));
-        return isGivenEpoch
-                ? Set.of(
-                        new Doubt(
-                                Premise.SQL_CHECKS_CLAIM,
-                                member,
-                                statement.span(),
-                                "the statement locks the job's row, and finds and changes nothing unless that has the claim's key and epoch"))
-                : Set.of();
+        return isGivenEpoch ? Set.of(doubtAbout(statement)) : Set.of();
+    }
+
+    public static Doubt doubtAbout(Position statement) {
+        return new Doubt(
+                Premise.SQL_CHECKS_CLAIM,
+                statement.member(),
+                statement.span(),
+                "the statement locks the job's row, and finds and changes nothing unless that has the claim's key and epoch");
     }
 
     private boolean passesEpoch(Member member, Expression.Call call) {

@@ -16,6 +16,7 @@ import dev.fencing.code.library.ExternalEffects;
 import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -332,6 +333,11 @@ public final class UntracedEpoch {
             end(step);
             return;
         }
+        if (!step.isRaised() && isTicketOfClaim(body, name)) {
+            isMarked = true;
+            end(step);
+            return;
+        }
         new Usages(model.module()).definitions(step.use()).forEach(each -> pending.add(step.to(each)));
         syntax.usesOf(name).forEach(each -> ofContents(step, new Mention(member, each)));
         syntax.inputOf(name).ifPresent(callback -> ofInput(step, body, callback));
@@ -350,6 +356,22 @@ public final class UntracedEpoch {
                 end(step);
             }
         }
+    }
+
+    /** Whether a variable holds a random value that its method has given to a claim, to be stored as the ticket. */
+    private boolean isTicketOfClaim(TypedBody body, Expression name) {
+        BodySyntax syntax = body.syntax();
+        if (!EpochTypes.of(model.module()).hasTickets() || syntax.isReassigned(name)) {
+            return false;
+        }
+        return syntax.chain(name)
+                        .anyMatch(each -> each instanceof Expression.Call call
+                                && body.targets(call).isEmpty()
+                                && ExternalEffects.isNondeterministic(call.name()))
+                && syntax.usesOf(name)
+                        .flatMap(each -> syntax.consumer(each).stream())
+                        .anyMatch(call -> call.span().end() <= name.span().start()
+                                && body.targets(call).stream().anyMatch(model::claims));
     }
 
     /** The loser of a compare-and-set would compute the winner's epoch. */
