@@ -78,6 +78,9 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
                     .anyMatch(column -> claim.fills(column)
                             && (isNamed
                                     || claim.testsAge(lease)
+                                    || table.choosing(claim).stream()
+                                            .anyMatch(each ->
+                                                    each.testsAge(lease) && each.tests(column, ColumnTest.Kind.IS_NULL))
                                     || ends().findAny().isPresent()));
             if (claim.kind() == SurveyedStatement.Kind.INSERT) {
                 // The time of a next attempt is only ever put off, whereas a lock is given back.
