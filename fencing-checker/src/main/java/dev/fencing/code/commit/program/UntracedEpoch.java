@@ -364,14 +364,24 @@ public final class UntracedEpoch {
         if (!EpochTypes.of(model.module()).hasTickets() || syntax.isReassigned(name)) {
             return false;
         }
-        return syntax.chain(name)
-                        .anyMatch(each -> each instanceof Expression.Call call
-                                && body.targets(call).isEmpty()
-                                && ExternalEffects.isNondeterministic(call.name()))
-                && syntax.usesOf(name)
-                        .flatMap(each -> syntax.consumer(each).stream())
-                        .anyMatch(call -> call.span().end() <= name.span().start()
-                                && body.targets(call).stream().anyMatch(model::claims));
+        List<Expression.Call> claims = syntax.usesOf(name)
+                .flatMap(each -> syntax.consumer(each).stream())
+                .filter(call -> body.targets(call).stream().anyMatch(model::claims))
+                .toList();
+        Optional<Expression> random = syntax.chain(name)
+                .filter(each -> each instanceof Expression.Call call
+                        && body.targets(call).isEmpty()
+                        && ExternalEffects.isNondeterministic(call.name()))
+                .findFirst();
+        if (claims.size() != 1 || random.isEmpty()) {
+            return false;
+        }
+        // Two claims with one ticket cannot be told apart.
+        Span claim = claims.get(0).span();
+        return claim.end() <= name.span().start()
+                && syntax.nodes(Statement.Loop.class)
+                        .noneMatch(loop -> loop.body().span().contains(claim)
+                                && !loop.body().span().contains(random.get().span()));
     }
 
     /** The loser of a compare-and-set would compute the winner's epoch. */
