@@ -17,6 +17,7 @@ public record Fix(List<Part> parts, List<String> subject) {
     /** The code for which a part is meant. */
     public enum Caller {
         ANY(""),
+        NO_JOB("If this is no job, use "),
         OPERATOR("-- Or, if no worker runs it, annotate its method with "),
         REAPER("-- Or, in a reaper, only add: ");
 

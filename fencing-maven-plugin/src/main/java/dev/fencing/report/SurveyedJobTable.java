@@ -186,6 +186,10 @@ public record SurveyedJobTable(
         if (!hasToken()) {
             lines.add(
                     "let the claim method return each job with the value that it has stored: in an attribute of its entity, or in a record component with @FencingEpoch");
+            lines.add("let the worker take the job's key and values from that result, and not from an earlier query");
+        } else {
+            lines.add("put @FencingEpoch on each parameter and record component that carries " + epoch
+                    + " from the claim to a statement");
         }
         lines.add("declare: " + declaration());
         lines.add("put that on the table's entity, or on any other class, and import dev.fencing.annotations.*");

@@ -51,6 +51,14 @@ public record Gap(GapKind kind, List<String> details, Optional<Position> exit, O
         return kind.fixKind;
     }
 
+    /** Whether a caller may have what is missing here. */
+    public boolean dependsOnCaller() {
+        return switch (kind) {
+            case NO_CHECK, NO_TRANSACTION, OTHER_CONNECTION, BYPASSED_PROXY, LOCK_WITHOUT_TRANSACTION -> true;
+            default -> false;
+        };
+    }
+
     /** Whether the job is not locked at all, so that the steps after the lock are still open. */
     public boolean asksForLock() {
         return kind == GapKind.UNLOCKED || kind == GapKind.LOADED_WITHOUT_LOCK;

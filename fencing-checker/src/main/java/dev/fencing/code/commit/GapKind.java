@@ -15,6 +15,13 @@ public enum GapKind {
     NO_TRANSACTION(
             "it is not known to run in a transaction, so it may commit without the claim check",
             "Run the check and the write in one transaction: in a @Transactional method that another bean calls, in a TransactionTemplate, or after setAutoCommit(false)."),
+    BEGUN_BY_CALLER(
+            "its transaction begins in %s, and the proof starts only at the method that claims",
+            "Move the claim check and this write into a @Transactional method of an injected bean.",
+            FixKind.MEND_BOUNDARY),
+    BESIDE_UNPROVED(
+            "it is judged together with another write in the transaction of %s, which is not fenced",
+            "Mend that other write. This one needs no change."),
     OTHER_CONNECTION(
             "it is not known to run on the connection of the transaction",
             "Send it on the connection or handle that the transaction provides. With Spring, call an injected template, mapper or repository of the default DataSource, without a wrapper."),

@@ -9,6 +9,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.execution.SpringPresence;
@@ -20,6 +21,7 @@ import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.ReportedPath;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
@@ -53,10 +55,18 @@ public final class PathFixes {
     private final JobAdvice jobs;
     private final Paths paths;
     private final boolean seesBuild;
+    private final boolean hasOnlyOwnClaims;
     private final Language language;
     private final WriterAdvice writers;
 
-    public PathFixes(CallGraph graph, Contexts contexts, Paths paths, boolean seesBuild, Language language) {
+    public PathFixes(
+            CallGraph graph,
+            Contexts contexts,
+            Paths paths,
+            boolean seesBuild,
+            boolean hasOnlyOwnClaims,
+            Language language) {
+        this.hasOnlyOwnClaims = hasOnlyOwnClaims;
         this.paths = paths;
         this.language = language;
         this.writers = new WriterAdvice(graph, language);
@@ -90,6 +100,22 @@ public final class PathFixes {
         return remedy(routes, chain)
                 + (unseen ? PARTIAL_VIEW : "")
                 + (language == Language.KOTLIN && startsCoroutine(chain) ? CARRY_COROUTINE : "");
+    }
+
+    /** Returns the alternative to a claim check, for a path on which no claim is known. */
+    public Optional<String> unlessWorker(ReportedPath route) {
+        Start start = route.start();
+        Member first = route.first().member();
+        boolean isCallback = start == Start.ESCAPED || start == Start.LISTENER;
+        boolean mayBeOtherCode = isCallback
+                ? !Initiators.of(graph).of(first).contains(Initiators.Kind.WORKER)
+                        && !Links.of(graph)
+                                .above(EpochTypes.of(graph.module()).claimMethods().stream())
+                                .contains(first)
+                : !start.hasClaim() && !start.isBackground();
+        return mayBeOtherCode
+                ? Optional.of(language.nonJobWriter(tables(route.step()), isCallback) + ".")
+                : Optional.empty();
     }
 
     private boolean startsCoroutine(List<PathStep> chain) {
@@ -297,7 +323,10 @@ public final class PathFixes {
 
     private String startJob(ReportedPath route) {
         Member member = route.first().member();
-        if (SpringPresence.of(graph).isAbsent(member)) {
+        if (hasOnlyOwnClaims && !route.step().reach().table().hasEpochColumn()) {
+            return "Check its claim in the transaction of this write. Code without a claim needs "
+                    + language.nonJobWriter(tables(route.step()), true) + ".";
+        } else if (SpringPresence.of(graph).isAbsent(member)) {
             return JobAdvice.WITHOUT_SPRING;
         } else if (route.start() == Start.STEP) {
             return "Launch the batch job in a method with " + jobs.forLauncher(member)

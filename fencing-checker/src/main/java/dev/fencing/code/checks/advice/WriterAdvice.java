@@ -71,6 +71,11 @@ public final class WriterAdvice {
                 .mapToObj(i -> chain.get(i).member())
                 .filter(this::fits)
                 .toList();
+        if (candidates.isEmpty()
+                && !reach.isCovered()
+                && isWriter(chain.get(reported).member())) {
+            return extend(chain.get(reported).member(), tables) + ".";
+        }
         return candidates.isEmpty()
                 ? "move the write to a public method of another bean, and annotate that with "
                         + language.nonJobWriter(tables, background) + "." + effect(reach, background)

@@ -3,7 +3,9 @@ package dev.fencing.code.checks.assumed;
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.rule.Finding;
@@ -42,11 +44,11 @@ final class Rewrites {
                         Premise.NO_FURTHER_WORK,
                         Premise.SAME_JOB)
                 .filter(premise -> doubts.stream().anyMatch(each -> each.premise() == premise))
-                .flatMap(premise -> of(finding, premise).stream())
+                .flatMap(premise -> of(finding, premise, graph).stream())
                 .findFirst();
     }
 
-    private static Optional<String> of(Finding finding, Premise premise) {
+    private static Optional<String> of(Finding finding, Premise premise, CallGraph graph) {
         Rule rule = finding.rule();
         boolean isWrite = rule == Rule.UnfencedWrite;
         boolean needsCheck = isWrite || rule == Rule.UnfencedAcknowledgement;
@@ -62,18 +64,39 @@ final class Rewrites {
                         "Move the claim check directly before this write, and both into a new @Transactional method of an injected bean, on the default DataSource.");
             case FRESH_ENTITY ->
                 when(
-                        isWrite && finding.fixKind() != FixKind.MEND_CHECK,
+                        isWrite && finding.fixKind() != FixKind.MEND_CHECK && writesEntity(finding),
                         "Load this entity after the claim check, and change that object.");
             case NO_FURTHER_WORK ->
                 when(
                         rule == Rule.FencedOutSwallowed,
-                        "Skip whatever follows for the same job. If only other jobs follow, keep the code, and add the assumption.");
+                        "No work for this job is known to follow. To prove that, return whether the write was applied, and test that outcome in each caller.");
             case SAME_JOB ->
                 when(
                         needsCheck || rule == Rule.EpochNotFromClaim,
-                        "Pass the claim's result to this code as an argument, with no queue, map, field or conversion on the way. Take the job's values only from that.");
+                        returnsOnlyKeys(graph)
+                                ? "Let the claim return each key with its ticket, in a record with @FencingEpoch on the ticket. Pass both on from that record."
+                                : "Pass the claim's result to this code as an argument, with no queue, map, field or conversion on the way. Take the job's values only from that.");
             case SAVES_LOCKED_JOB -> Optional.empty();
         };
+    }
+
+    private static boolean writesEntity(Finding finding) {
+        return finding.paths().stream()
+                .flatMap(each -> each.writes().stream())
+                .anyMatch(each -> each.sql().isEmpty());
+    }
+
+    /** The result of such a claim has no ticket to pass on. */
+    private static boolean returnsOnlyKeys(CallGraph graph) {
+        EpochTypes epochs = EpochTypes.of(graph.module());
+        return epochs.hasTickets()
+                && !epochs.claimMethods().isEmpty()
+                && epochs.claimMethods().stream()
+                        .flatMap(claim -> graph.callers(claim).stream())
+                        .map(site -> graph.body(site.caller()).type(site.call()))
+                        .allMatch(type -> type.isContainer()
+                                && !ClaimTypes.isOptional(type.name())
+                                && Containers.isValue(type.content().name()));
     }
 
     /** The result of a claim cannot be passed to a method that only a framework calls, such as a request handler. */

@@ -16,6 +16,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.proof.claim.ClaimOutput;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Causality;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Completes the fix of a finding with what only the Java code shows: who runs the statement, and where an annotation is
@@ -233,8 +235,7 @@ public final class EpochAdvice {
         if (facts.isOfReaper(member) && facts.around(member).stream().noneMatch(facts::hasEpoch)) {
             return finding.advising(
                     "The scheduled method that runs this claims no job. If it is no worker, and a late run does no harm, give that method "
-                            + PathMessages.language(member)
-                                    .nonJobWriter(finding.table().orElse("…"), false) + ".");
+                            + PathMessages.language(member).nonJobWriter(tablesOf(finding), false) + ".");
         }
         boolean hasTransaction = facts.mayBeInTransaction(member)
                 || facts.around(member).stream().anyMatch(facts::begins);
@@ -242,14 +243,23 @@ public final class EpochAdvice {
                 .map(
                         method -> "The comparison in " + PathMessages.name(method)
                                 + " does not count here. Move it into the condition of an UPDATE of the job's row, and write only after that has found the row.")
-                .or(finding::remedy)
-                .orElse("");
-        return finding.advising(check
-                + (usesWrapper(member) ? " Use a mapper's SQL, not a query wrapper." : "")
-                + (hasTransaction ? "" : " Do both in one transaction.")
-                + (facts.around(member).stream().anyMatch(facts::hasEpoch)
-                        ? ""
-                        : " Pass the epoch in a parameter with @FencingEpoch."));
+                .orElse(finding.fix().usual().text());
+        return finding.advising(finding.fix()
+                .withUsual(check
+                        + (usesWrapper(member) ? " Use a mapper's SQL, not a query wrapper." : "")
+                        + (hasTransaction ? "" : " Do both in one transaction.")
+                        + (facts.around(member).stream().anyMatch(facts::hasEpoch)
+                                ? ""
+                                : " Pass the epoch in a parameter with @FencingEpoch.")));
+    }
+
+    /** A call has one finding for all the tables that it writes. */
+    private static List<String> tablesOf(Finding finding) {
+        Stream<String> reached =
+                finding.paths().stream().flatMap(each -> each.writes().stream()).map(CallPaths.Write::table);
+        return Stream.concat(Stream.of(finding.table().orElse("…")), reached)
+                .distinct()
+                .toList();
     }
 
     private Optional<ClaimTable> claimTable(Finding finding) {
@@ -320,6 +330,10 @@ public final class EpochAdvice {
                 + (Initiators.of(graph).of(member).contains(Initiators.Kind.REQUEST)
                         ? "\n-- Web requests run it too, and have no claim. Give them a copy, in a method with "
                                 + both.get().ofOperator()
-                        : ""));
+                        : Initiators.of(graph)
+                                        .of(member)
+                                        .containsAll(Set.of(Initiators.Kind.WORKER, Initiators.Kind.OTHER))
+                                ? "\n-- Give callers without a claim a copy that requires a free job."
+                                : ""));
     }
 }

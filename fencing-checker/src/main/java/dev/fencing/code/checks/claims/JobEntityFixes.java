@@ -20,6 +20,7 @@ import dev.fencing.rule.message.ClaimMessages;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.Wording;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -201,6 +202,9 @@ final class JobEntityFixes {
             return annotation();
         } else if (!write.sweeps()) {
             return comparison().filter(any -> !facts.isOfReaper(member));
+        } else if (!table.hasStatus() && ManagedEntities.deletes(write.kind())) {
+            return Optional.of("Unless that query requires a free or expired lease, annotate this method with "
+                    + nonJobWriter() + ".");
         } else if (table.hasStatus() && !write.assigns(table.statusColumn())) {
             return write.assigns(table.leaseColumn())
                     ? Optional.of("If it only renews the leases of this process, also "
@@ -253,12 +257,18 @@ final class JobEntityFixes {
     private Optional<String> annotation() {
         boolean isPresent = new Roles(write.graph().module())
                 .nonJobTables(member).keySet().stream().anyMatch(table.name()::matches);
-        return isPresent
-                ? Optional.empty()
-                : Optional.of(facts.annotate(member) + nonJobWriter() + "."
-                        + (write.assigns(table.statusColumn()) && !write.changesEpoch()
-                                ? " To stop a running worker, also " + ending() + "."
-                                : ""));
+        List<String> steps = new ArrayList<>();
+        if (!isPresent) {
+            steps.add(facts.annotate(member) + nonJobWriter() + ".");
+        }
+        // A declared writer may rely on the worker's test of the status.
+        boolean endsClaim = table.hasStatus()
+                ? !isPresent && write.assigns(table.statusColumn())
+                : write.assigns(table.leaseColumn());
+        if (endsClaim && !write.changesEpoch()) {
+            steps.add("To stop a running worker, also " + ending() + ".");
+        }
+        return steps.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", steps));
     }
 
     private String newEpoch() {
@@ -295,8 +305,8 @@ final class JobEntityFixes {
             return query + ", in a method with " + nonJobWriter() + "."
                     + (deletes
                             ? ""
-                            : " If it changes the status, also set " + write.epoch() + " = "
-                                    + (table.hasTicket() ? "NULL" : next) + ".");
+                            : " If it changes the " + (table.hasStatus() ? "status" : "lease") + ", also set "
+                                    + write.epoch() + " = " + (table.hasTicket() ? "NULL" : next) + ".");
         }
         if (facts.isOfReaper(member)) {
             return query + " whose own condition requires that the job is not held, or that its lease has expired.";

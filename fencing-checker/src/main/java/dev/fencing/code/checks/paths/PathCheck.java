@@ -31,6 +31,7 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Causality;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Rule;
@@ -103,7 +104,7 @@ public final class PathCheck {
         this.descriptions = new PathEvidence(orm, paths);
         this.rules = new OrmRules(orm);
         this.messages = new PathMessages(graph);
-        this.fixes = language -> new PathFixes(graph, contexts, paths, seesBuild, language);
+        this.fixes = language -> new PathFixes(graph, contexts, paths, seesBuild, checked.isOnlyFence(), language);
     }
 
     /** Adds the findings and writes of a file, and returns its entry points. */
@@ -252,7 +253,7 @@ public final class PathCheck {
             return ofOwnTransaction(routes);
         } else if (ofStatement.isPresent() && route.start().hasClaim() && !route.foreign()) {
             // With a claim at hand, the statement can fence itself, and the engine's advice shows how.
-            return ofStatement.get();
+            return forOwnWorker(route).map(ofStatement.get()::advising).orElse(ofStatement.get());
         }
         Finding at =
                 PathEvidence.at(step).as(route.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule());
@@ -272,8 +273,26 @@ public final class PathCheck {
                 .map(entry -> List.of(entry.first().type(), entry.first().member()))
                 .distinct()
                 .count();
-        return at.saying(messages.message(route, chain(route), subject, entryPoints), fix(routes))
+        return at.saying(
+                        messages.message(route, chain(route), subject, entryPoints),
+                        forOwnWorker(route).orElseGet(() -> fix(routes)))
                 .along(evidence);
+    }
+
+    /** The worker of a claim table needs a claim check and no lease, even if other jobs use the runtime. */
+    private Optional<String> forOwnWorker(ReportedPath route) {
+        Reach reach = route.step().reach();
+        if (reach.table().hasEpochColumn()
+                || reach.isCovered()
+                || !(route.start() == Start.CLAIMED || route.lacksLease())) {
+            return Optional.empty();
+        }
+        return checked.claimOf(route.first().member())
+                .map(claim -> (graph.module().methods().callee(claim).claims()
+                                ? ""
+                                : "Annotate " + PathMessages.name(claim)
+                                        + " with @ClaimStatement, and its epoch with @FencingEpoch. ")
+                        + Gap.NO_CHECK.fix());
     }
 
     /** Whether a path is meant to be fenced by a claim check in the application's own transaction. */
@@ -307,16 +326,15 @@ public final class PathCheck {
                             "Run the check of the Maven or Gradle plugin, which reads those, and decides.")
                     .along(descriptions.of(routes));
         }
-        Gap fault = checked.fault(step.member(), step.at(), step.reach().table());
-        Finding finding = at.saying(
-                        subject + ", but " + fault.problem() + calls + ".",
-                        fault.fix()
-                                + (route.start().hasClaim()
-                                                || route.start().isBackground()
-                                                || fault.fixKind() != FixKind.ADD_CHECK
-                                        ? ""
-                                        : " If this is no job, use @NonJobWriter."))
-                .fixedBy(fault.fixKind())
+        Gap fault = checked.fault(route.steps());
+        Fix fix = Fix.of(fault.fix());
+        if (fault.fixKind() == FixKind.ADD_CHECK) {
+            Optional<String> other =
+                    fixes.apply(PathMessages.language(step.member())).unlessWorker(route);
+            fix = other.isPresent() ? fix.and(Fix.Caller.NO_JOB, other.get()) : fix;
+        }
+        Finding finding = at.saying(subject + ", but " + fault.problem() + calls + ".", fault.fix())
+                .withFix(fault.fixKind(), fix)
                 .depending(fault.check()
                         .map(method -> CausalLinks.onCheckIn(method, graph))
                         .orElse(Causality.NONE))

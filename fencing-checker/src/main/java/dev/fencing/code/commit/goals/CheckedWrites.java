@@ -5,6 +5,7 @@ import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
 import dev.fencing.code.commit.interpreter.Prover;
@@ -16,10 +17,12 @@ import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
+import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -184,17 +187,15 @@ public final class CheckedWrites implements Paths.ClaimChecks {
      * transactions.
      */
     private boolean isProvedInCallers(Member member, Expression code, FencedTable table) {
-        List<Links.Link> callers = model.links().to(member);
+        if (!model.assumptions().covers(Premise.SAME_TRANSACTION, member)
+                || model.callees(member).noneMatch(model::claims)) {
+            return false;
+        }
+        List<Mention> calls = beginningAround(member);
         Doubt doubt = new Doubt(
                 Premise.SAME_TRANSACTION, member, code.span(), "the method always runs in a transaction of its caller");
-        return !callers.isEmpty()
-                && model.callees(member).anyMatch(model::claims)
-                && !model.claimMethods().startsOwnJob(member)
-                && EntryPoints.of(model.graph()).of(member).isEmpty()
-                && model.assumptions().covers(Premise.SAME_TRANSACTION, member)
-                && callers.stream()
-                        .allMatch(link -> model.mayBegin(link.caller())
-                                && isProved(link.caller(), link.call(), table, Set.of(doubt)));
+        return !calls.isEmpty()
+                && calls.stream().allMatch(call -> isProved(call.member(), call.at(), table, Set.of(doubt)));
     }
 
     @Override
@@ -226,11 +227,28 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     /** {@code counts} selects the calls that may be those of a template. */
     private boolean hasBoundary(Member member, Predicate<Expression.Call> counts) {
+        return model.spring().advice(member).transaction().isPresent() || hasBoundaryInBody(member, counts);
+    }
+
+    private boolean hasBoundaryInBody(Member member, Predicate<Expression.Call> counts) {
         TypedBody body = model.graph().body(member);
-        return model.spring().advice(member).transaction().isPresent()
-                || body.syntax().calls().stream()
-                        .anyMatch(call -> model.sql().controls(body, call)
-                                || (counts.test(call) && model.spring().wiring().isTemplateCall(body, call)));
+        return body.syntax().calls().stream()
+                .anyMatch(call -> model.sql().controls(body, call)
+                        || (counts.test(call) && model.spring().wiring().isTemplateCall(body, call)));
+    }
+
+    /** Returns the method that claims a row of a claim table for the job of a member, whether or not it is marked. */
+    public Optional<Member> claimOf(Member member) {
+        if (!isNeeded) {
+            return Optional.empty();
+        }
+        return Worklist.closure(List.copyOf(model.links().above(Stream.of(member))), model::callees).stream()
+                .filter(each -> !each.isCompiled())
+                .filter(each -> model.claims(each)
+                        || model.statementsIn(each).stream()
+                                .flatMap(role -> role.rowWrite().stream())
+                                .anyMatch(StatementRole.RowWrite::grants))
+                .findFirst();
     }
 
     /** Whether the application fences by its own claims alone, so that the runtime is no remedy. */
@@ -245,8 +263,87 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                                                 .noneMatch(model.spring().wiring()::mentions));
     }
 
-    /** Returns the step that is missing from the proof of some writes. */
-    public Gap fault(Member member, Expression code, FencedTable table) {
+    /**
+     * Returns the step that is missing from the proof of the writes at the end of a path. A helper alone has no
+     * transaction, so its gap is that of the caller which begins one.
+     */
+    public Gap fault(List<PathStep> path) {
+        PathStep last = path.get(path.size() - 1);
+        FencedTable table = last.reach().table();
+        Gap gap = fault(last.member(), last.at(), table, site -> true);
+        if (!gap.dependsOnCaller()
+                || last.member().isCompiled()
+                || !last.member().hasBody()) {
+            return gap;
+        }
+        Set<Member> below =
+                Worklist.closure(model.calleesAt(last.member(), last.at()).toList(), model::callees);
+        Predicate<Site> isReported = site -> below.contains(site.member())
+                || (site.member().equals(last.member())
+                        && site.at().equals(last.at().span()));
+        for (Mention call : callsAbove(path)) {
+            if (!gap.dependsOnCaller() || !addsTransaction(call.member())) {
+                continue;
+            }
+            Gap outer = fault(call.member(), call.at(), table, isReported);
+            if (gap.kind() == GapKind.NO_CHECK) {
+                gap = outer.kind() == GapKind.SEPARATE ? outer : gap;
+            } else if (outer.kind() != GapKind.NO_CHECK) {
+                List<Site> open = unproved(call.member(), call.at(), table);
+                if (open.isEmpty()) {
+                    return GapKind.BEGUN_BY_CALLER.of(Gap.name(call.member()));
+                }
+                boolean isOfOthers = open.stream()
+                        .allMatch(site -> !isReported.test(site)
+                                && proof(call.member()).faults.containsKey(site));
+                gap = isOfOthers ? GapKind.BESIDE_UNPROVED.of(Gap.name(call.member())) : outer;
+            }
+        }
+        return gap;
+    }
+
+    /**
+     * Returns the calls on a path from the inside out. A path begins at its claim, but its transaction may begin
+     * earlier.
+     */
+    private List<Mention> callsAbove(List<PathStep> path) {
+        List<Mention> calls = new ArrayList<>();
+        path.subList(0, path.size() - 1).forEach(step -> calls.add(0, new Mention(step.member(), step.at())));
+        calls.addAll(beginningAround(path.get(0).member()));
+        return calls;
+    }
+
+    /**
+     * Returns the calls that lead to a method from the nearest callers that begin a transaction; none unless all ways
+     * have one.
+     */
+    private List<Mention> beginningAround(Member member) {
+        List<Mention> calls = new ArrayList<>();
+        Worklist<Member> pending = Worklist.of(List.of(member));
+        for (Member callee : pending) {
+            if (model.links().to(callee).isEmpty()
+                    || EntryPoints.of(model.graph()).of(callee).isPresent()
+                    || model.claimMethods().startsOwnJob(callee)) {
+                return List.of();
+            }
+            for (Links.Link link : model.links().to(callee)) {
+                if (model.mayBegin(link.caller()) && !hasOnlyBypassedAnnotation(link.caller())) {
+                    calls.add(new Mention(link.caller(), link.call()));
+                } else {
+                    pending.add(link.caller());
+                }
+            }
+        }
+        return calls;
+    }
+
+    private boolean hasOnlyBypassedAnnotation(Member member) {
+        return model.spring().advice(member).transaction().isPresent()
+                && model.spring().passage(member) == Passage.NEVER
+                && !hasBoundaryInBody(member, any -> true);
+    }
+
+    private Gap fault(Member member, Expression code, FencedTable table, Predicate<Site> isReported) {
         if ((!model.has(member, Effect.CHECKS) && !claimsInTransaction(member))
                 || member.isCompiled()
                 || !member.hasBody()) {
@@ -261,6 +358,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
             return limit;
         }
         Gap fault = unproved(member, code, table).stream()
+                .filter(isReported)
                 .flatMap(site -> Optional.ofNullable(proof.faults.get(site)).stream())
                 .findFirst()
                 .orElse(Gap.UNFOLLOWED);
