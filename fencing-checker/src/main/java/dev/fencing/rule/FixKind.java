@@ -48,7 +48,9 @@ public enum FixKind {
     /** The check and the write can stay where they are, once their transaction begins. */
     MEND_BOUNDARY,
     /** As {@link #STOP_JOB}, for a result that nothing uses. */
-    TEST_RESULT;
+    TEST_RESULT,
+    /** A claim check must also require the held status. */
+    TEST_STATUS;
 
     public boolean stopsJob() {
         return this == STOP_JOB || this == TEST_RESULT;

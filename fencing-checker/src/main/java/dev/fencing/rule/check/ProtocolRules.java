@@ -4,6 +4,7 @@ import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.Protocol;
 import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.fix.FixAdvisor;
 import dev.fencing.rule.message.ClaimMessages;
@@ -90,9 +91,12 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
                                             .filter(protocol::claimsFrom)
                                             .toList()
                                     : List.of();
-                            return advisor.filter(any -> move.role() != Move.Role.CLAIM || !waiting.isEmpty())
+                            Diagnostic fixed = advisor.filter(
+                                            any -> move.role() != Move.Role.CLAIM || !waiting.isEmpty())
                                     .map(each -> each.withCondition(found, statusTest(protocol, waiting)))
                                     .orElse(found);
+                            boolean lacksStatus = fixed.rule() == Rule.UnfencedAcknowledgement && table.hasStatus();
+                            return lacksStatus ? fixed.fixedBy(FixKind.TEST_STATUS) : fixed;
                         }))
                         .findFirst());
     }

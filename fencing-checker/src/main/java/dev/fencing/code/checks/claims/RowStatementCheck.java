@@ -17,12 +17,14 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.result.Results;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.RowLock;
@@ -122,7 +124,16 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
                 Bindings.unknown(),
                 Optional.empty(),
                 context);
-        return statement.namesEntity() ? queries.check(path, text, place) : sql.java(path, text, place, Notation.SQL);
+        CheckResult result =
+                statement.namesEntity() ? queries.check(path, text, place) : sql.java(path, text, place, Notation.SQL);
+        return Results.map(result, RowStatementCheck::inJava);
+    }
+
+    /** Added to a test that leaves the method, the AND of the usual fix would let more jobs pass. */
+    private static Finding inJava(Finding finding) {
+        return finding.fixKind() == FixKind.TEST_STATUS
+                ? finding.advising("After the lock, also test the job's status, and go on only if it is a held one.")
+                : finding;
     }
 
     private record SelectedFirst(WriteContext.Values values) implements WriteContext.Values {
