@@ -1,30 +1,5 @@
 package dev.fencing.report;
 
-import com.contrastsecurity.sarif.ArtifactLocation;
-import com.contrastsecurity.sarif.CodeFlow;
-import com.contrastsecurity.sarif.Invocation;
-import com.contrastsecurity.sarif.Location;
-import com.contrastsecurity.sarif.Message;
-import com.contrastsecurity.sarif.MultiformatMessageString;
-import com.contrastsecurity.sarif.Notification;
-import com.contrastsecurity.sarif.PartialFingerprints;
-import com.contrastsecurity.sarif.PhysicalLocation;
-import com.contrastsecurity.sarif.PropertyBag;
-import com.contrastsecurity.sarif.Region;
-import com.contrastsecurity.sarif.ReportingConfiguration;
-import com.contrastsecurity.sarif.ReportingDescriptor;
-import com.contrastsecurity.sarif.Result;
-import com.contrastsecurity.sarif.Run;
-import com.contrastsecurity.sarif.SarifSchema210;
-import com.contrastsecurity.sarif.Suppression;
-import com.contrastsecurity.sarif.ThreadFlow;
-import com.contrastsecurity.sarif.ThreadFlowLocation;
-import com.contrastsecurity.sarif.Tool;
-import com.contrastsecurity.sarif.ToolComponent;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Offer;
@@ -32,15 +7,12 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Writes SARIF 2.1.0 as one run, within the limits of GitHub code scanning. Columns count UTF-16 units. */
 public final class SarifReport {
@@ -57,18 +29,24 @@ public final class SarifReport {
     private static final String PLAIN =
             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/-._~!$&'()*+,;=@";
 
-    private static final URI SCHEMA =
-            URI.create("https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json");
+    private static final String SCHEMA =
+            "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d++}");
 
     /** Maven writes two reports for each module, and these take longer to prepare than a report does. */
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(SerializationFeature.INDENT_OUTPUT)
-            .addMixIn(Result.class, LevelIsWritten.class)
-            .build();
+    private static final Map<Rule, String> HELP = helpPages();
 
-    private static final Set<ReportingDescriptor> RULES = rules();
+    private final JsonWriter json;
+    private final Options options;
 
-    private SarifReport() {}
+    /** How many results of each file have had each fingerprint so far. */
+    private final Map<String, Integer> seen = new HashMap<>();
+
+    private SarifReport(JsonWriter json, Options options) {
+        this.json = json;
+        this.options = options;
+    }
 
     /**
      * Adapts the file to its reader.
@@ -99,132 +77,167 @@ public final class SarifReport {
      * @param version the version of Fencing
      */
     public static String of(BuildReport report, String version, Options options) {
+        return JsonWriter.document(json -> {
+            json.put("$schema", SCHEMA);
+            json.put("version", "2.1.0");
+            json.objects("runs", List.of(report), each -> new SarifReport(json, options).run(each, version));
+        });
+    }
+
+    private void run(BuildReport report, String version) {
         List<FindingRow> findings = report.findings().stream()
                 .filter(row -> options.baselined() || !row.baselined())
                 .toList();
-        Map<String, Integer> seen = new HashMap<>();
-        List<Result> results = new ArrayList<>();
-        FindingRow.mostUrgent(findings, MAX_RESULTS, MAX_RESULTS).stream()
+        List<FindingRow> shown = FindingRow.mostUrgent(findings, MAX_RESULTS, MAX_RESULTS).stream()
                 .sorted(Comparator.comparing(FindingRow::baselined))
-                .forEachOrdered(row -> results.add(result(row, seen, options)));
-        ToolComponent driver =
-                new ToolComponent().withName("Fencing").withVersion(version).withRules(RULES);
-        Run run = new Run()
-                .withTool(new Tool().withDriver(driver))
-                .withColumnKind(Run.ColumnKind.UTF_16_CODE_UNITS)
-                .withInvocations(List.of(invocation(report, findings.size())))
-                .withResults(results);
-        return json(new SarifSchema210()
-                .with$schema(SCHEMA)
-                .withVersion(SarifSchema210.Version._2_1_0)
-                .withRuns(List.of(run)));
-    }
-
-    private static Invocation invocation(BuildReport report, int findings) {
-        List<Notification> notifications = new ArrayList<>();
-        truncation(findings).ifPresent(text -> notifications.add(notification(Notification.Level.WARNING, text)));
-        report.unchecked()
-                .forEach(module -> notifications.add(notification(
-                        Notification.Level.WARNING,
-                        "Module " + module.name() + " was not checked. " + module.description())));
-        report.overrides().forEach(text -> notifications.add(notification(Notification.Level.NOTE, text)));
-        report.writes().stream()
-                .filter(group -> group.status() == WriteStatus.ASSUMED)
-                .forEach(group -> group.examples()
-                        .forEach(each -> notifications.add(notification(
-                                Notification.Level.NOTE,
-                                group.path() + ":" + each.line() + " writes " + group.table() + ". " + each.note()))));
-        return new Invocation()
-                .withExecutionSuccessful(
-                        report.modules().stream().noneMatch(module -> module.state() == ModuleReport.State.FAILED))
-                .withToolExecutionNotifications(notifications);
-    }
-
-    private static Notification notification(Notification.Level level, String text) {
-        return new Notification().withLevel(level).withMessage(message(text));
-    }
-
-    private static Result result(FindingRow reported, Map<String, Integer> seen, Options options) {
-        // Equal statements in one file are numbered, so that each result has its own fingerprint.
-        int number = seen.merge(reported.path() + "\n" + reported.fingerprint(), 1, Integer::sum);
-        int legacyNumber = seen.merge(reported.path() + "\n" + reported.legacyFingerprint(), 1, Integer::sum);
-        return new Result()
-                .withRuleId(reported.rule().id())
-                .withRuleIndex(List.of(Rule.values()).indexOf(reported.rule()))
-                .withLevel(
-                        switch (reported.severity()) {
-                            case ERROR -> Result.Level.ERROR;
-                            case WARNING -> Result.Level.WARNING;
-                            case OFF -> Result.Level.NOTE;
-                        })
-                .withMessage(message(reported.message() + (reported.fix().isEmpty() ? "" : "\nFix: " + reported.fix())))
-                .withLocations(List.of(location(reported, options.pathPrefix())))
-                .withCodeFlows(
-                        reported.chains().isEmpty()
-                                ? null
-                                : reported.chains().stream()
-                                        .map(chain -> flow(chain, options.pathPrefix()))
-                                        .toList())
-                .withRelatedLocations(
-                        reported.hasRelated()
-                                ? reported.related().stream()
-                                        .map(each -> location(each, options.pathPrefix()))
-                                        .collect(Collectors.toCollection(LinkedHashSet::new))
-                                : null)
-                .withProperties(
-                        reported.offers().isEmpty() ? null : assumptions(reported.offers(), options.pathPrefix()))
-                .withSuppressions(reported.baselined() ? Set.of(suppression()) : null)
-                .withPartialFingerprints(new PartialFingerprints()
-                        .withAdditionalProperty(LEGACY_FINGERPRINT, reported.legacyFingerprint() + ":" + legacyNumber)
-                        .withAdditionalProperty(FINGERPRINT, reported.fingerprint() + ":" + number));
-    }
-
-    private static PropertyBag assumptions(List<Offer> offers, String prefix) {
-        return new PropertyBag()
-                .withAdditionalProperty(
-                        "assumptions",
-                        offers.stream()
-                                .map(each -> new TreeMap<String, Object>(Map.of(
-                                        "premise",
-                                        each.premise(),
-                                        "uri",
-                                        uri(each.path(), prefix),
-                                        "line",
-                                        each.line())))
-                                .distinct()
-                                .toList());
-    }
-
-    private static CodeFlow flow(CallChain chain, String prefix) {
-        List<ThreadFlowLocation> steps = chain.calls().stream()
-                .map(call -> location(call, prefix))
-                .map(location -> new ThreadFlowLocation().withLocation(location))
                 .toList();
-        return new CodeFlow().withThreadFlows(List.of(new ThreadFlow().withLocations(steps)));
+        json.object("tool", () -> json.object("driver", () -> driver(version)));
+        json.objects("invocations", List.of(report), each -> invocation(each, findings.size()));
+        json.objects("results", shown, this::result);
+        json.put("columnKind", "utf16CodeUnits");
     }
 
-    private static Location location(CallChain.Call call, String prefix) {
-        return (call.path().isEmpty()
-                        ? new Location()
-                        : location(call.path(), new Region().withStartLine(call.line()), prefix))
-                .withMessage(message(call.member()));
+    private void driver(String version) {
+        json.put("name", "Fencing");
+        json.put("version", version);
+        json.objects("rules", HELP.entrySet(), each -> rule(each.getKey(), each.getValue()));
     }
 
-    private static Location location(FindingRow place, String prefix) {
-        Region region = new Region()
-                .withStartLine(place.line())
-                .withStartColumn(place.column())
-                .withEndLine(place.endLine())
-                .withEndColumn(place.endColumn());
-        return location(place.path(), region, prefix);
+    private void rule(Rule rule, String help) {
+        json.put("id", rule.id());
+        json.put("name", rule.id());
+        json.object("shortDescription", () -> json.put("text", rule.summary() + "."));
+        json.object("fullDescription", () -> json.put("text", rule.summary() + "."));
+        json.object("defaultConfiguration", () -> {
+            // The standard's default is an enabled warning.
+            if (rule.defaultSeverity() == Severity.ERROR) {
+                json.put("level", "error");
+            } else if (rule.defaultSeverity() == Severity.OFF) {
+                json.put("enabled", false);
+            }
+        });
+        json.object("help", () -> {
+            json.put("text", help);
+            json.put("markdown", help);
+        });
     }
 
-    private static Location location(String file, Region region, String prefix) {
+    private record Notification(String text, boolean isWarning) {}
 
-        return new Location()
-                .withPhysicalLocation(new PhysicalLocation()
-                        .withArtifactLocation(new ArtifactLocation().withUri(uri(file, prefix)))
-                        .withRegion(region));
+    private void invocation(BuildReport report, int findings) {
+        json.objects("toolExecutionNotifications", notifications(report, findings), each -> {
+            message(each.text());
+            if (!each.isWarning()) {
+                json.put("level", "note");
+            }
+        });
+        json.put(
+                "executionSuccessful",
+                report.modules().stream().noneMatch(module -> module.state() == ModuleReport.State.FAILED));
+    }
+
+    private static List<Notification> notifications(BuildReport report, int findings) {
+        List<Notification> all = new ArrayList<>();
+        truncation(findings).ifPresent(text -> all.add(new Notification(text, true)));
+        for (ModuleReport module : report.unchecked()) {
+            all.add(new Notification("Module " + module.name() + " was not checked. " + module.description(), true));
+        }
+        report.overrides().forEach(text -> all.add(new Notification(text, false)));
+        for (WriteGroup group : report.writes()) {
+            if (group.status() == WriteStatus.ASSUMED) {
+                group.examples().stream()
+                        .map(each -> group.path() + ":" + each.line() + " writes " + group.table() + ". " + each.note())
+                        .forEach(text -> all.add(new Notification(text, false)));
+            }
+        }
+        return all;
+    }
+
+    private void result(FindingRow row) {
+        json.put("ruleId", row.rule().id());
+        json.put("ruleIndex", List.of(Rule.values()).indexOf(row.rule()));
+        // Some readers do not know the standard's default level, so it is written too.
+        json.put(
+                "level",
+                switch (row.severity()) {
+                    case ERROR -> "error";
+                    case WARNING -> "warning";
+                    case OFF -> "note";
+                });
+        message(row.message() + (row.fix().isEmpty() ? "" : "\nFix: " + row.fix()));
+        json.objects("locations", List.of(row), this::findingLocation);
+        String fingerprint = numbered(row.path(), row.fingerprint());
+        json.object("partialFingerprints", () -> {
+            json.put(LEGACY_FINGERPRINT, numbered(row.path(), row.legacyFingerprint()));
+            json.put(FINGERPRINT, fingerprint);
+        });
+        if (!row.chains().isEmpty()) {
+            json.objects("codeFlows", row.chains(), chain -> json.objects("threadFlows", List.of(chain), this::flow));
+        }
+        if (row.hasRelated()) {
+            json.objects("relatedLocations", row.related(), this::callLocation);
+        }
+        if (row.baselined()) {
+            json.objects("suppressions", List.of("Listed in the baseline"), reason -> {
+                json.put("kind", "external");
+                json.put("justification", reason);
+            });
+        }
+        if (!row.offers().isEmpty()) {
+            json.object("properties", () -> assumptions(row.offers()));
+        }
+    }
+
+    /** Equal statements in one file are numbered, so that each result has its own fingerprint. */
+    private String numbered(String path, String fingerprint) {
+        return fingerprint + ":" + seen.merge(path + "\n" + fingerprint, 1, Integer::sum);
+    }
+
+    private void assumptions(List<Offer> offers) {
+        record Assumed(String premise, String path, int line) {}
+        List<Assumed> distinct = offers.stream()
+                .map(each -> new Assumed(each.premise(), each.path(), each.line()))
+                .distinct()
+                .toList();
+        json.objects("assumptions", distinct, each -> {
+            json.put("line", each.line());
+            json.put("premise", each.premise());
+            json.put("uri", uri(each.path(), options.pathPrefix()));
+        });
+    }
+
+    private void flow(CallChain chain) {
+        json.objects("locations", chain.calls(), call -> json.object("location", () -> callLocation(call)));
+    }
+
+    private void callLocation(CallChain.Call call) {
+        if (!call.path().isEmpty()) {
+            physicalLocation(call.path(), () -> json.put("startLine", call.line()));
+        }
+        message(call.member());
+    }
+
+    private void findingLocation(FindingRow row) {
+        physicalLocation(row.path(), () -> {
+            json.put("startLine", row.line());
+            json.put("startColumn", row.column());
+            json.put("endLine", row.endLine());
+            json.put("endColumn", row.endColumn());
+        });
+    }
+
+    private void physicalLocation(String file, Runnable region) {
+        json.object("physicalLocation", () -> {
+            json.object("artifactLocation", () -> json.put("uri", uri(file, options.pathPrefix())));
+            json.object("region", region);
+        });
+    }
+
+    /** A viewer would take a user's {@code [x](y)} for a link, and {@code {0}} for a placeholder. */
+    private void message(String text) {
+        String unlinked = text.contains("](") ? text.replaceAll("[\\\\\\[\\]]", "\\\\$0") : text;
+        String plain = PLACEHOLDER.matcher(unlinked).find() ? unlinked.replaceAll("[{}]", "$0$0") : unlinked;
+        json.object("message", () -> json.put("text", plain));
     }
 
     /** Returns the path as a relative URI. Colons are escaped too, so that no part is taken for a scheme. */
@@ -247,60 +260,11 @@ public final class SarifReport {
                 .toString();
     }
 
-    private static Set<ReportingDescriptor> rules() {
-        Set<ReportingDescriptor> rules = new LinkedHashSet<>();
+    private static Map<Rule, String> helpPages() {
+        Map<Rule, String> pages = new EnumMap<>(Rule.class);
         for (Rule rule : Rule.values()) {
-            String help = HelpPage.standalone(rule);
-            rules.add(new ReportingDescriptor()
-                    .withId(rule.id())
-                    .withName(rule.id())
-                    .withShortDescription(text(rule.summary() + "."))
-                    .withFullDescription(text(rule.summary() + "."))
-                    .withHelp(text(help).withMarkdown(help))
-                    .withDefaultConfiguration(configuration(rule.defaultSeverity())));
+            pages.put(rule, HelpPage.standalone(rule));
         }
-        return rules;
-    }
-
-    private static ReportingConfiguration configuration(Severity severity) {
-        return switch (severity) {
-            case ERROR -> new ReportingConfiguration().withLevel(ReportingConfiguration.Level.ERROR);
-            case WARNING -> new ReportingConfiguration().withLevel(ReportingConfiguration.Level.WARNING);
-            case OFF ->
-                new ReportingConfiguration()
-                        .withLevel(ReportingConfiguration.Level.WARNING)
-                        .withEnabled(false);
-        };
-    }
-
-    private static Suppression suppression() {
-        return new Suppression().withKind(Suppression.Kind.EXTERNAL).withJustification("Listed in the baseline");
-    }
-
-    /** A viewer would take a user's {@code [x](y)} for a link, and {@code {0}} for a placeholder. */
-    private static Message message(String text) {
-        String plain = text.contains("](") ? text.replaceAll("[\\\\\\[\\]]", "\\\\$0") : text;
-        return new Message()
-                .withText(
-                        Pattern.compile("\\{\\d++}").matcher(plain).find() ? plain.replaceAll("[{}]", "$0$0") : plain);
-    }
-
-    private static MultiformatMessageString text(String text) {
-        return new MultiformatMessageString().withText(text);
-    }
-
-    private static String json(SarifSchema210 sarif) {
-        try {
-            return JSON.writeValueAsString(sarif) + "\n";
-        } catch (JsonProcessingException impossible) {
-            throw new IllegalStateException("A report of plain values can be written as JSON", impossible);
-        }
-    }
-
-    /** The model omits a level that is the standard's default, but some readers do not know that default. */
-    interface LevelIsWritten {
-
-        @JsonInclude(JsonInclude.Include.ALWAYS)
-        Result.Level getLevel();
+        return pages;
     }
 }

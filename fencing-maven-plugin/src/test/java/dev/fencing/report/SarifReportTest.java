@@ -12,11 +12,14 @@ import dev.fencing.baseline.Baseline;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
+import dev.fencing.rule.allowance.Offer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,6 +91,51 @@ class SarifReportTest {
     }
 
     @Test
+    void everyKindOfResultConformsToTheSchema() throws IOException {
+        List<FindingRow> rows = new ArrayList<>();
+        for (Rule rule : Rule.values()) {
+            for (Severity severity : Severity.values()) {
+                rows.add(withEveryPart(rule, severity, false));
+            }
+            rows.add(withEveryPart(rule, Severity.ERROR, true));
+        }
+        WriteGroup assumed = new WriteGroup(
+                "inventory",
+                "A.java",
+                WriteStatus.ASSUMED,
+                1,
+                List.of(new WriteGroup.Example(3, "UPDATE", "", "Assumed.")));
+        ModuleReport module = new ModuleReport(
+                "app",
+                ModuleReport.State.CHECKED,
+                "",
+                rows,
+                List.of(assumed),
+                List.of(),
+                List.of(),
+                List.of("inventory"),
+                Set.of(),
+                List.of(),
+                List.of("A rule is off."),
+                List.of(),
+                List.of());
+        ModuleReport failed = ModuleReport.missing("db", ModuleReport.State.FAILED, "Bad option.");
+
+        String sarif = SarifReport.of(new BuildReport("shop", List.of(module, failed)), "1", EVERYTHING);
+
+        assertKeepsToTheSchema(sarif);
+        JsonNode run = new JsonMapper().readTree(sarif).at("/runs/0");
+        assertThat(run.at("/invocations/0/toolExecutionNotifications")).hasSize(3);
+        assertThat(run.findValues("suppressions")).hasSize(Rule.values().length);
+        assertThat(run.at("/results")).hasSize(4 * Rule.values().length).allSatisfy(result -> {
+            assertThat(result.at("/codeFlows")).hasSize(2);
+            assertThat(result.at("/relatedLocations")).hasSize(2);
+            assertThat(result.at("/properties/assumptions").toString())
+                    .isEqualTo("[{\"line\":4,\"premise\":\"SAME_JOB\",\"uri\":\"backend/A.java\"}]");
+        });
+    }
+
+    @Test
     void baselinedFindingsAreLeftOutUnlessRequested() throws IOException {
         Report found = Reports.of("a.sql", "UPDATE a;");
         Report report = found.suppressing(found.toBaseline());
@@ -119,6 +167,34 @@ class SarifReportTest {
         assertThat(ConsoleReport.of(report)).anyMatch(message -> message.text().contains("25000 of the 25001"));
     }
 
+    private static FindingRow withEveryPart(Rule rule, Severity severity, boolean baselined) {
+        List<CallChain.Call> calls =
+                List.of(new CallChain.Call("Job.run", "Job.java", 7), new CallChain.Call("Compiled.save", "", 0));
+        List<CallChain> chains = List.of(new CallChain(calls, false), new CallChain(calls, true));
+        List<Offer> offers = List.of(
+                new Offer("SAME_JOB", "A.java", 4, "one fact", ""), new Offer("SAME_JOB", "A.java", 4, "another", ""));
+        String path = severity + "/" + baselined + "/A.java";
+        return new FindingRow(
+                path,
+                1,
+                1,
+                1,
+                7,
+                rule,
+                severity,
+                baselined,
+                "inventory",
+                "message",
+                "fix",
+                "",
+                "new",
+                "old",
+                chains,
+                calls,
+                offers,
+                List.of());
+    }
+
     private static BuildReport withFailedModule(Report report) {
         return new BuildReport(
                 "shop",
@@ -128,11 +204,14 @@ class SarifReportTest {
     }
 
     private static void assertKeepsToTheSchema(Report report) throws IOException {
+        assertKeepsToTheSchema(SarifReport.of(withFailedModule(report), "1", EVERYTHING));
+    }
+
+    private static void assertKeepsToTheSchema(String sarif) throws IOException {
         try (InputStream text = SarifReportTest.class.getResourceAsStream("/schema/sarif-schema-2.1.0.json")) {
             Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
                     .getSchema(text);
-            assertThat(schema.validate(SarifReport.of(withFailedModule(report), "1", EVERYTHING), InputFormat.JSON))
-                    .isEmpty();
+            assertThat(schema.validate(sarif, InputFormat.JSON)).isEmpty();
         }
     }
 
