@@ -49,6 +49,8 @@ final class LocalParameters {
      * becomes <code>bind(#{e})</code>. A parameter that only renames another is replaced by that other parameter.
      */
     SqlText resolve(SqlText text) {
-        return text.replace(PARAMETER, use -> Optional.ofNullable(replacements.get(use.group(1))));
+        return replacements.isEmpty()
+                ? text
+                : text.replace(PARAMETER, use -> Optional.ofNullable(replacements.get(use.group(1))));
     }
 }

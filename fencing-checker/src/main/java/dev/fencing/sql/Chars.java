@@ -138,6 +138,9 @@ public final class Chars implements CharSequence {
 
     /** Returns the first position of a non-empty string at or after {@code from}, or -1. */
     public int indexOf(String wanted, int from) {
+        if (string != null) {
+            return string.indexOf(wanted, from);
+        }
         int at = indexOf(wanted.charAt(0), from);
         while (at >= 0 && !startsWith(wanted, at)) {
             at = indexOf(wanted.charAt(0), at + 1);

@@ -80,7 +80,9 @@ public record SourceDeclarations(Declarations tables, List<String> unparsable, L
     }
 
     private static boolean declares(JavaFile file) {
-        return DECLARES.matcher(file.text()).find();
+        String text = file.text();
+        return (text.contains("FencedTable") || text.contains("ClaimTable"))
+                && DECLARES.matcher(text).find();
     }
 
     /** An empty class path that records which constants were looked up. */

@@ -55,7 +55,11 @@ public record InputState(List<Object> options, Map<String, Integer> texts, List<
 
     /** {@link Chars#hashCode} looks only at the beginning. */
     private static int hash(Chars text) {
-        return text.chars().reduce(0, (hash, c) -> 31 * hash + c);
+        int hash = 0;
+        for (int i = 0; i < text.length(); i++) {
+            hash = 31 * hash + text.charAt(i);
+        }
+        return hash;
     }
 
     /** Whether a check of this state says all that a check of a later one would. */
