@@ -62,6 +62,8 @@ public final class SqlChecker {
             Rule.EpochCounterReset,
             Rule.RepeatedKey);
 
+    private static final Set<Notation> MYBATIS = Set.of(Notation.MAPPER, Notation.DYNAMIC_MAPPER, Notation.SQL_MAP);
+
     private final DeclaredTables tables;
     private final LocalDate today;
     private final Schema schema;
@@ -228,6 +230,11 @@ public final class SqlChecker {
         return standalone(path, sql, origin, true);
     }
 
+    /** Whether a text may concern a declared table. It is not parsed for that. */
+    public boolean mayBeRelevant(ParsedSql sql, Notation notation) {
+        return prefilter.mayBeRelevant(sql.text().chars(), MYBATIS.contains(notation));
+    }
+
     /** Checks migrations in execution order, and then their undo scripts. The result also lists the old writes. */
     public CheckResult history(List<Migration> migrations) {
         return acrossStatements(checker -> checker.checkHistory(migrations));
@@ -298,7 +305,7 @@ public final class SqlChecker {
 
     private CheckResult standalone(String path, ParsedSql original, SqlOrigin origin, boolean commentsApply) {
         ParsedSql sql = ConfiguredTables.resolve(original, origin.context().configuredTables(), tables.declarations());
-        if (!prefilter.mayBeRelevant(sql.text().chars())) {
+        if (!mayBeRelevant(sql, origin.notation())) {
             return CheckResult.empty();
         }
         ParsedScript script = ParsedScript.of(path, sql, 0);

@@ -67,6 +67,11 @@ public final class TableNamePrefilter {
     }
 
     public boolean mayBeRelevant(Chars text) {
+        return mayBeRelevant(text, false);
+    }
+
+    /** {@code isMyBatis} tells that <code>#{…}</code> is a bound value. In other SQL, a template may fill it in. */
+    public boolean mayBeRelevant(Chars text, boolean isMyBatis) {
         int length = text.length();
         int i = 0;
         while (i < length) {
@@ -74,7 +79,8 @@ public final class TableNamePrefilter {
             if (!isWordPart(c)) {
                 // With ${prefix}, #{…}, {0} or %s, part of a name may be missing. With U&"…", it may be escaped.
                 boolean hole = c == SqlText.HOLE
-                        || (c == '{' && i > 0 && (text.charAt(i - 1) == '$' || text.charAt(i - 1) == '#'))
+                        || (c == '$' && text.startsWith("{", i + 1))
+                        || (c == '#' && text.startsWith("{", i + 1) && !(isMyBatis && standsAlone(text, i)))
                         || (c == '%' && i + 1 < length && "sS123456789".indexOf(text.charAt(i + 1)) >= 0)
                         || (c == '&' && i > 0 && (text.charAt(i - 1) == 'U' || text.charAt(i - 1) == 'u'));
                 if (hole) {
@@ -99,6 +105,22 @@ public final class TableNamePrefilter {
         return unusualNames.stream()
                 .anyMatch(name -> IntStream.rangeClosed(0, length)
                         .anyMatch(at -> text.regionMatches(true, at, name, 0, name.length())));
+    }
+
+    /** MySQL's driver pastes a bound number into the text, so <code>orders_#{shard}</code> does name a table. */
+    private static boolean standsAlone(Chars text, int start) {
+        int close = start + 2;
+        while (close < text.length() && "{}".indexOf(text.charAt(close)) < 0) {
+            close++;
+        }
+        return start > 0
+                && separatesValues(text.charAt(start - 1))
+                && text.startsWith("}", close)
+                && (close + 1 == text.length() || separatesValues(text.charAt(close + 1)));
+    }
+
+    private static boolean separatesValues(char c) {
+        return Character.isWhitespace(c) || "(),;=<>+-*/|".indexOf(c) >= 0;
     }
 
     /**

@@ -33,4 +33,32 @@ class TableNamePrefilterTest {
     void rejectsOtherText(String sql) {
         assertThat(prefilter.mayBeRelevant(Chars.of(sql))).isFalse();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE stock SET n=#{n} WHERE id = #{row.id}",
+                "INSERT INTO stock VALUES (#{id,jdbcType=BIGINT},#{n})"
+            })
+    void aBoundValueOfMyBatisNamesNoTable(String sql) {
+        assertThat(prefilter.mayBeRelevant(Chars.of(sql), true)).isFalse();
+        assertThat(prefilter.mayBeRelevant(Chars.of(sql), false)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE stock SET n = #{n} ${rest}",
+                "DELETE FROM #{table}",
+                "DELETE FROM stock_#{n}",
+                "DELETE FROM app.#{table}",
+                "DELETE FROM `#{table}`",
+                "UPDATE IGNORE #{n}_stock SET n = 0",
+                "UPDATE stock SET n = #{${name}}",
+                "UPDATE stock SET n = #{n",
+                "#{statement}"
+            })
+    void otherPlaceholdersOfMyBatisMayNameOne(String sql) {
+        assertThat(prefilter.mayBeRelevant(Chars.of(sql), true)).isTrue();
+    }
 }
