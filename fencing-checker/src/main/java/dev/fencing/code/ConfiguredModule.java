@@ -5,6 +5,7 @@ import dev.fencing.code.commit.program.OpenInView;
 import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.NameFacts;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -49,6 +50,13 @@ public final class ConfiguredModule {
         NameFacts.of(module.index()).applyTo(copy);
         OpenInView.of(module.index()).applyTo(copy);
         return new Module(copy);
+    }
+
+    /**
+     * Limits a second check of the same files to the paths through some members. The first must have checked all files.
+     */
+    public static void limit(JavaChecker second, JavaChecker first, List<Member> members) {
+        second.limitTo(first.focusOn(members));
     }
 
     /** Returns what the analyses read, which the released {@link Module} does not show. */

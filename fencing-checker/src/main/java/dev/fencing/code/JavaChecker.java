@@ -6,6 +6,7 @@ import dev.fencing.code.checks.CrossFileChecker;
 import dev.fencing.code.checks.EvaluatedFiles;
 import dev.fencing.code.checks.FileChecker;
 import dev.fencing.code.checks.FindingDetails;
+import dev.fencing.code.checks.Focus;
 import dev.fencing.code.checks.ProgramContext;
 import dev.fencing.code.checks.ProgramWrites;
 import dev.fencing.code.checks.assumed.AssumptionCheck;
@@ -227,6 +228,16 @@ public final class JavaChecker {
     public CheckResult checkEveryMember(SourceFile file) {
         collectProtocols();
         return finish(file, files.evaluateEveryMember(file));
+    }
+
+    void limitTo(Focus focus) {
+        files.limitTo(focus);
+    }
+
+    Focus focusOn(List<Member> members) {
+        return writes.storedIfKnown()
+                .map(stored -> files.focusOn(members, stored))
+                .orElse(Focus.NONE);
     }
 
     OtherModules otherModules() {

@@ -1,5 +1,7 @@
 package dev.fencing.code;
 
+import dev.fencing.code.checks.Focus;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.survey.JobSurvey;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
@@ -28,6 +30,16 @@ public final class ProjectChecker {
     public static void followLocks(
             Module sources, Declarations declarations, FenceChecker sql, Surroundings surroundings, LocalDate today) {
         JavaChecker.inProject(sources, declarations, sql, surroundings, today);
+    }
+
+    /** Skips the files outside a focus. Call it before any file is checked. */
+    public void limitTo(Focus focus) {
+        checker.limitTo(focus);
+    }
+
+    /** Returns the focus for a further check of some members. Call it after all files have been checked. */
+    public Focus focusOn(List<Member> members) {
+        return checker.focusOn(members);
     }
 
     public CheckResult check(SourceFile file) {

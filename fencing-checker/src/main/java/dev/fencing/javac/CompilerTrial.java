@@ -61,6 +61,8 @@ final class CompilerTrial {
                         (int) file.text().substring(0, offset + 1).lines().count())
                 .sum();
         List<Finding> all = findings(checker, index);
+        Trial.membersAtFault(ConfiguredModule.index(checked), all)
+                .ifPresent(members -> ConfiguredModule.limit(assuming, checker, members));
         Trial compared = new Trial(index, all, findings(assuming, index), lines);
         List<Finding> reported = index.files().stream()
                 .filter(file -> !file.text().isEmpty())

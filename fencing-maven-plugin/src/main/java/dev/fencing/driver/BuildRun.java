@@ -5,6 +5,7 @@ import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.driver.complete.ModuleReports;
 import dev.fencing.driver.find.Explanations;
 import dev.fencing.driver.find.ProgramCheck;
+import dev.fencing.driver.find.ProgramChecks;
 import dev.fencing.driver.read.Baselines;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.DeclaredNames;
@@ -19,7 +20,6 @@ import dev.fencing.driver.verdict.Selection;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.report.Report;
 import dev.fencing.rule.JobStep;
-import dev.fencing.rule.context.Protocols;
 import dev.fencing.table.Declarations;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -234,19 +233,14 @@ public final class BuildRun {
             Set<String> groups = build.checked().stream()
                     .map(each -> each.module().tableGroup())
                     .collect(Collectors.toSet());
-            Map<String, Optional<Protocols>> protocols = new HashMap<>();
+            ProgramChecks checks = new ProgramChecks(build, today, progress);
             for (Program program : build.programs()) {
                 if (groups.contains(program.tableGroup()) && !program.judged().isEmpty()) {
-                    Optional<Protocols> shared = program.servesTests()
-                            ? Optional.empty()
-                            : protocols.computeIfAbsent(
-                                    program.tableGroup(),
-                                    group -> ProgramCheck.sharedProtocols(build, group, today, progress));
-                    ProgramCheck check = new ProgramCheck(build, program, today, progress);
-                    Map<LoadedModule, ProgramCheck.Found> found = check.run(shared);
+                    ProgramChecks.Done done = checks.of(program);
+                    Map<LoadedModule, ProgramCheck.Found> found = done.found();
                     progress.now("preparing the report");
                     hasTables |= !build.declarations(program).isEmpty();
-                    List<JobStep> steps = check.steps(found);
+                    List<JobStep> steps = done.check().steps(found);
                     ModuleReports reporter = new ModuleReports(build, program, today);
                     found.forEach((module, own) -> add(
                             module,
@@ -257,7 +251,7 @@ public final class BuildRun {
                                             .toList()),
                             build.declarations(program),
                             modules));
-                    if (!explanations.add(check, found, shared)) {
+                    if (!explanations.add(done.check(), found, done.shared())) {
                         program.close();
                     }
                 }

@@ -5,6 +5,8 @@ import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.Focus;
 import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.code.checks.jobs.JobEffects;
@@ -75,6 +77,7 @@ public final class JavaSources {
     private final Optional<SourceParser> parser;
     private Supplier<List<SurveyedJob>> jobs = List::of;
     private Optional<ProjectChecker> last = Optional.empty();
+    private Focus focus = Focus.NONE;
 
     private JavaSources(
             List<SourceFile> read,
@@ -105,7 +108,8 @@ public final class JavaSources {
                 release,
                 new ProjectClassPath(List.of()),
                 SqlParser.detectingDialect(),
-                FileRelations.ONE_MODULE);
+                FileRelations.ONE_MODULE,
+                new SharedTrees());
     }
 
     /** The same for the files of several modules, with a class path, and a parser with the configured SQL dialect. */
@@ -116,10 +120,11 @@ public final class JavaSources {
             OptionalInt release,
             ProjectClassPath classPath,
             SqlParser sql,
-            FileRelations modules) {
+            FileRelations modules,
+            SharedTrees trees) {
         List<JavaFile> sources = Stream.concat(files.stream(), others.stream()).toList();
         // Loading the parser is a visible part of a run that checks only SQL.
-        Optional<SourceParser> parser = sources.isEmpty() ? Optional.empty() : Optional.of(new SourceParser(release));
+        Optional<SourceParser> parser = sources.isEmpty() ? Optional.empty() : Optional.of(trees.parser(release));
         List<SourceParser.Parsed> results =
                 parser.map(each -> each.parseOnDemand(sources)).orElse(List.of());
         List<SourceFile> read = new ArrayList<>();
@@ -183,7 +188,8 @@ public final class JavaSources {
     }
 
     private Optional<Finding> lateFailure(SourceFile file) {
-        return parser.flatMap(each -> each.lateFailure(file.path())).map(failure -> unparsable(file.path(), failure));
+        return parser.flatMap(each -> each.lateFailure(new JavaFile(file.path(), file.text())))
+                .map(failure -> unparsable(file.path(), failure));
     }
 
     /**
@@ -404,6 +410,7 @@ public final class JavaSources {
                 checker,
                 new Surroundings(answering, statements, mapperSql, others, named, unreliable),
                 today);
+        java.limitTo(focus);
         List<Finding> findings = new ArrayList<>();
         List<WriteSite> sites = new ArrayList<>();
         for (SourceFile file : read) {
@@ -451,6 +458,21 @@ public final class JavaSources {
         return ConfiguredModule.index(module);
     }
 
+    /** Returns the files that the last {@link #check} has found to be {@linkplain Focus self-contained}. */
+    public Set<String> selfContained() {
+        return last.map(each -> each.focusOn(List.of()).selfContained()).orElse(Set.of());
+    }
+
+    /** Evaluates these self-contained files only if they are checked, or share a path with a checked file. */
+    public void skipUnrelated(Set<String> selfContained) {
+        Set<String> known = selfContained.stream().filter(others::contains).collect(Collectors.toSet());
+        if (!known.isEmpty()) {
+            CallGraph graph = CallGraph.of(index());
+            focus = new Focus(
+                    read.stream().flatMap(file -> graph.members(file).stream()).toList(), known, Set.of());
+        }
+    }
+
     /** Whether an assumption can have a part in this finding. */
     public static boolean mayExplain(Finding finding) {
         return Trial.mayExplain(finding);
@@ -460,6 +482,9 @@ public final class JavaSources {
     public Function<Finding, Explained> trial(
             List<Finding> before, Function<JavaSources, List<Finding>> check, ToIntBiFunction<String, Integer> lines) {
         JavaSources assuming = new JavaSources(read, others, unreadable, ConfiguredModule.assumingAll(module), parser);
+        assuming.focus = Trial.membersAtFault(index(), before)
+                .flatMap(members -> last.map(each -> each.focusOn(members)))
+                .orElse(Focus.NONE);
         return new Trial(assuming.index(), before, check.apply(assuming), lines)::explain;
     }
 }

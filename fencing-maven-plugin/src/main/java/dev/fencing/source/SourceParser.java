@@ -16,10 +16,12 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -75,8 +77,11 @@ final class SourceParser {
 
     private final List<LanguageLevel> levels;
 
-    /** The files that were parsed whole because a deferred body was rejected, by path. */
-    private final Map<String, Parsed> reparsed = new HashMap<>();
+    /** The files that were parsed whole because a deferred body was rejected. */
+    private final Map<JavaFile, Parsed> reparsed = new HashMap<>();
+
+    /** The results of the last {@link #parseOnDemand}. The next program often has most of the same files. */
+    private final Map<JavaFile, Parsed> last = new HashMap<>();
 
     /** @param release the Java version that the sources are written in, 17 for one, if it is known */
     SourceParser(OptionalInt release) {
@@ -111,12 +116,21 @@ final class SourceParser {
 
     /** The same, but parses most method bodies on first access. Ask for {@link #lateFailure} after using them. */
     List<Parsed> parseOnDemand(List<JavaFile> files) {
-        return parseAll(files, true);
+        last.keySet().retainAll(new HashSet<>(files));
+        List<JavaFile> missing =
+                files.stream().filter(file -> !last.containsKey(file)).toList();
+        List<Parsed> parsed = parseAll(missing, true);
+        for (int i = 0; i < missing.size(); i++) {
+            last.put(missing.get(i), parsed.get(i));
+        }
+        return files.stream()
+                .map(file -> Objects.requireNonNull(last.get(file)))
+                .toList();
     }
 
     /** Returns the syntax error of a file, if one was found in a deferred body. */
-    Optional<Parsed.Unreadable> lateFailure(String path) {
-        return reparsed.get(path) instanceof Parsed.Unreadable failure ? Optional.of(failure) : Optional.empty();
+    Optional<Parsed.Unreadable> lateFailure(JavaFile file) {
+        return reparsed.get(file) instanceof Parsed.Unreadable failure ? Optional.of(failure) : Optional.empty();
     }
 
     private List<Parsed> parseAll(List<JavaFile> files, boolean defer) {
@@ -235,7 +249,7 @@ final class SourceParser {
 
     /** Tries the other language levels and the larger stack. A body that still fails is unknown code to its callers. */
     private List<Statement> fromWholeFile(JavaFile file, Span span) {
-        if (reparsed.computeIfAbsent(file.path(), path -> parse(file)) instanceof Parsed.Read whole) {
+        if (reparsed.computeIfAbsent(file, this::parse) instanceof Parsed.Read whole) {
             return whole.file().types().stream()
                     .flatMap(type -> Trees.find(type, Statement.Block.class))
                     .filter(block -> block.span().equals(span))

@@ -3,6 +3,7 @@ package dev.fencing.code.checks;
 import dev.fencing.code.checks.FileChecker.LocalResult;
 import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.paths.PathWrite;
+import dev.fencing.code.paths.StoredStatements;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.tree.SourceFile;
@@ -12,10 +13,12 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.Protocols;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,6 +41,14 @@ public final class EvaluatedFiles {
     /** The writes of each file that do not depend on their paths. */
     private final Map<String, List<WriteSite>> listed = new HashMap<>();
 
+    /** The evaluated files that have a statement on a claim table, or SQL that may be one. */
+    private final Set<String> inProtocols = new HashSet<>();
+
+    /** The evaluated files that have a write or a finding. */
+    private final Set<String> withResults = new HashSet<>();
+
+    private Set<String> skipped = Set.of();
+
     /** {@code needsEveryFile} tells whether a later check also looks at the files that cannot write. */
     public EvaluatedFiles(
             ProgramContext program, SqlChecker checker, FileChecker fileChecker, BooleanSupplier needsEveryFile) {
@@ -47,8 +58,34 @@ public final class EvaluatedFiles {
         this.needsEveryFile = needsEveryFile;
     }
 
+    /** Treats the files outside a focus as if they had no writes. Call it before any file is evaluated. */
+    public void limitTo(Focus focus) {
+        try {
+            skipped = focus.skippedFiles(program.proofs().model());
+        } catch (RuntimeException | StackOverflowError e) {
+            // No file is skipped, and it is thrown again when the file at fault is checked.
+        }
+    }
+
+    /** Returns what the evaluations so far tell a further check of some members. */
+    public Focus focusOn(List<Member> members, StoredStatements stored) {
+        Set<String> selfContained = new HashSet<>(listed.keySet());
+        selfContained.removeAll(inProtocols);
+        selfContained.removeAll(stored.storingFiles());
+        Set<String> quiet = new HashSet<>(selfContained);
+        quiet.removeAll(withResults);
+        return new Focus(members, selfContained, quiet);
+    }
+
+    boolean isSkipped(SourceFile file) {
+        return skipped.contains(file.path());
+    }
+
     /** Hands over the result of a file, unless no check needs it. The caller adds findings to it, so it is not kept. */
     public Optional<LocalResult> take(SourceFile file) {
+        if (isSkipped(file)) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(pending.remove(file))
                 .or(() -> selected(file).map(members -> evaluate(file, members)));
     }
@@ -70,6 +107,9 @@ public final class EvaluatedFiles {
                         .filter(c -> c == '\n')
                         .count());
         for (SourceFile file : program.module().files()) {
+            if (isSkipped(file)) {
+                continue;
+            }
             try {
                 selected(file).ifPresent(members -> pending.put(file, evaluate(file, members)));
             } catch (RuntimeException | StackOverflowError e) {
@@ -86,7 +126,7 @@ public final class EvaluatedFiles {
     /** Returns the writes of a member that are judged by their paths. Its file is evaluated if necessary. */
     List<PathWrite> writesIn(Member member) {
         SourceFile file = member.in().file();
-        if (!member.isCompiled() && !writes.containsKey(file)) {
+        if (!member.isCompiled() && !writes.containsKey(file) && !isSkipped(file)) {
             pending.put(file, evaluate(file, selected(file).orElse(any -> false)));
         }
         return Optional.ofNullable(writes.get(file))
@@ -124,7 +164,16 @@ public final class EvaluatedFiles {
 
     private LocalResult evaluate(SourceFile file, Predicate<Span> members) {
         return checker.acrossStatements(sql -> {
+            int before = program.protocols().contributions();
             LocalResult result = fileChecker.check(file, members, sql);
+            if (!program.declarations().claims().isEmpty()
+                    && (program.protocols().contributions() != before
+                            || program.proofs().model().sql().mayNameClaimTable(file))) {
+                inProtocols.add(file.path());
+            }
+            if (!result.isEmpty()) {
+                withResults.add(file.path());
+            }
             writes.put(file, result.writes());
             listed.put(file.path(), result.findings().sites());
             return result;

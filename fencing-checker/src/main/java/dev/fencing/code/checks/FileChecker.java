@@ -42,7 +42,14 @@ public final class FileChecker {
 
     /** The results for a file, to which {@link CrossFileChecker} adds its findings. */
     public record LocalResult(
-            FileFindings findings, FileWrites writes, List<Allowance> allowances, boolean callsOtherModule) {}
+            FileFindings findings, FileWrites writes, List<Allowance> allowances, boolean callsOtherModule) {
+
+        boolean isEmpty() {
+            return writes.isEmpty()
+                    && findings.sites().isEmpty()
+                    && findings.withAllowed().findAny().isEmpty();
+        }
+    }
 
     private final ProgramContext program;
     private final UnexplainedCalls unexplained;

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,9 @@ public final class ProgramWrites {
     /** Returns the members that may write. */
     public Stream<Member> writing() {
         return Stream.concat(
-                program.module().files().stream().flatMap(this::writing),
+                program.module().files().stream()
+                        .filter(file -> !files.get().isSkipped(file))
+                        .flatMap(this::writing),
                 declaredWrites
                         .compiledCandidates()
                         .filter(each -> !writesOf(each).isEmpty()));
@@ -91,6 +94,9 @@ public final class ProgramWrites {
             Map<Member, List<PathWrite>> found = new LinkedHashMap<>();
             for (SourceFile file :
                     program.orm().hasTransactionFence() ? program.module().files() : List.<SourceFile>of()) {
+                if (files.get().isSkipped(file)) {
+                    continue;
+                }
                 try {
                     program.orm().graph().members(file).forEach(member -> found.put(member, foundIn(member)));
                 } catch (RuntimeException | StackOverflowError e) {
@@ -101,6 +107,11 @@ public final class ProgramWrites {
             stored = new StoredStatements(program.orm(), found, named, this::allows);
         }
         return stored;
+    }
+
+    /** Returns the result of {@link #stored}, unless no check has asked for it, or it has failed. */
+    public Optional<StoredStatements> storedIfKnown() {
+        return failures.isEmpty() ? Optional.ofNullable(stored) : Optional.empty();
     }
 
     /**

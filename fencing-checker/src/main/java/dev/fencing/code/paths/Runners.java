@@ -153,6 +153,10 @@ final class Runners {
                         == PoolTracer.of(graph).isOfJob(known.member(), known.at());
     }
 
+    boolean runsOnlyInPlace() {
+        return runsInPlace && !stored;
+    }
+
     boolean isStored() {
         return stored;
     }

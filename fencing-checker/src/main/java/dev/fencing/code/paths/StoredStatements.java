@@ -50,6 +50,7 @@ public final class StoredStatements {
     private final Set<Key> withoutRunner = new HashSet<>();
     private final Map<Member, Map<Key, PathWrite>> carried = new HashMap<>();
     private final Set<Finding> followed = new HashSet<>();
+    private final Set<String> storing = new HashSet<>();
 
     /** {@code writes} holds the writes of the sources as they were found. */
     public StoredStatements(
@@ -94,6 +95,11 @@ public final class StoredStatements {
         return followed;
     }
 
+    /** Returns the files with a statement that other code may run without calling them. */
+    public Set<String> storingFiles() {
+        return storing;
+    }
+
     private void follow(Member member, PathWrite write, Map<Member, List<PathWrite>> writes) {
         if (write.reach().table().hasEpochColumn()) {
             return;
@@ -102,6 +108,7 @@ public final class StoredStatements {
         boolean isUnknown =
                 write.rule() == Rule.UnverifiableWrite && write.reach().open().isEmpty();
         if (!member.hasBody()) {
+            storing.add(member.in().file().path());
             ofMapperMethod(member, write, writes);
         } else if (hasStatement || isUnknown || write.site().isEmpty()) {
             ofCode(member, write);
@@ -110,6 +117,9 @@ public final class StoredStatements {
 
     private void ofCode(Member member, PathWrite write) {
         Runners runners = new Runners(graph, new Mention(member, write.at()), false);
+        if (!runners.runsOnlyInPlace()) {
+            storing.add(member.in().file().path());
+        }
         // The bean of a step's writer already counts as a part of the step.
         List<Mention> calls = runners.calls().stream()
                 .filter(each ->

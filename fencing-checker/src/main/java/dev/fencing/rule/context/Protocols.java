@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.ToIntBiFunction;
 
@@ -46,6 +47,7 @@ public final class Protocols {
     /** Scripts add to this in parallel if their own module has no claim table. */
     private final Map<String, String> unread = new ConcurrentHashMap<>();
 
+    private final AtomicInteger contributions = new AtomicInteger();
     private ToIntBiFunction<String, Integer> lines = (path, offset) -> 0;
     private boolean isSettled;
     private Optional<Consumer<SeenUpdate>> watcher = Optional.empty();
@@ -67,6 +69,7 @@ public final class Protocols {
 
     /** Adds a statement. If it is checked again, the later result counts, because more was known for it. */
     public void add(TableName table, Statement statement, List<Move> moves) {
+        contributions.incrementAndGet();
         moves.forEach(move -> places.put(move, statement));
         if (!isSettled) {
             statements
@@ -77,16 +80,19 @@ public final class Protocols {
 
     /** Notes the literals that a query of the table's epoch asks for. */
     public void addPoll(TableName table, List<String> literals) {
+        contributions.incrementAndGet();
         polled.computeIfAbsent(table.toString(), name -> new HashSet<>()).addAll(literals);
     }
 
     /** Returns what is known about the deleted rows of a table. */
     public DeletedKeys keysOf(TableName table) {
+        contributions.incrementAndGet();
         return keys.computeIfAbsent(table.toString(), name -> new DeletedKeys());
     }
 
     /** Notes that a file may have a statement that was not read: on one table, or else on any. */
     public void addUnread(Optional<String> table, String path) {
+        contributions.incrementAndGet();
         if (!isSettled) {
             unread.putIfAbsent(table.orElse(""), path);
         }
@@ -97,6 +103,11 @@ public final class Protocols {
         if (OF_UNREAD_SQL.contains(rule)) {
             addUnread(table, path);
         }
+    }
+
+    /** Returns a number that grows whenever something is noted, so that a caller can tell which files have a part. */
+    public int contributions() {
+        return contributions.get();
     }
 
     /** Ends the first pass, and returns whether a second one would give another result. */

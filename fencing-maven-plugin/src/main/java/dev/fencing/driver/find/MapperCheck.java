@@ -63,13 +63,15 @@ final class MapperCheck {
      * @param leftToCallers the tables that each method writes correctly if a fenced job or a non-job writer calls it
      * @param statements the findings that those methods' statements have on their own
      * @param ids the statements that each finding is about, which are several if they share a fragment
+     * @param unrelated the statements that have neither a write of a protected table nor a finding
      */
     record Result(
             CheckResult found,
             Set<String> methodsWithUpdateCount,
             Map<String, List<TableName>> leftToCallers,
             Map<String, List<Finding>> statements,
-            Map<Place, Set<String>> ids) {}
+            Map<Place, Set<String>> ids,
+            List<MapperStatement> unrelated) {}
 
     /** Where a finding begins. */
     record Place(String path, int start) {}
@@ -101,11 +103,15 @@ final class MapperCheck {
         Map<String, List<TableName>> leftToCallers = new HashMap<>();
         Map<String, List<Finding>> alone = new HashMap<>();
         Map<Place, Set<String>> ids = new HashMap<>();
+        List<MapperStatement> unrelated = new ArrayList<>();
         for (MapperStatement statement : statements) {
             List<ParsedSql> variants =
                     statement.variants().stream().map(ParsedSql::ofString).toList();
             JavaPlace method = methods.get(statement.method());
             CheckResult found = check(statement, variants, Optional.ofNullable(method));
+            if (method != null && found.equals(CheckResult.empty())) {
+                unrelated.add(statement);
+            }
             if (method != null
                     && !found.findings().isEmpty()
                     && found.isAccepted()
@@ -135,7 +141,9 @@ final class MapperCheck {
                             : found);
             if (method != null
                     && UnprovedWrites.countMatters(found)
-                    && variants.stream().anyMatch(variant -> updateCounts.matters(variant, method.context()))) {
+                    && variants.stream()
+                            .filter(variant -> checker.mayBeRelevant(variant, statement.notation()))
+                            .anyMatch(variant -> updateCounts.matters(variant, method.context()))) {
                 methodsWithUpdateCount.add(statement.method());
             }
         }
@@ -144,14 +152,22 @@ final class MapperCheck {
             if (method != null) {
                 List<ParsedSql> variants =
                         statement.variants().stream().map(ParsedSql::ofString).toList();
-                leaveToCallers(
-                        statement, variants, method, check(statement, variants, Optional.of(method)), leftToCallers);
+                CheckResult found = check(statement, variants, Optional.of(method));
+                if (found.equals(CheckResult.empty())) {
+                    unrelated.add(statement);
+                }
+                leaveToCallers(statement, variants, method, found, leftToCallers);
             }
         }
         List<SqlSource> texts =
                 statements.stream().map(each -> each.variants().get(0)).toList();
         return new Result(
-                SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount), leftToCallers, alone, ids);
+                SharedAllowances.of(texts, results),
+                Set.copyOf(methodsWithUpdateCount),
+                leftToCallers,
+                alone,
+                ids,
+                unrelated);
     }
 
     /**
@@ -220,7 +236,8 @@ final class MapperCheck {
      */
     private List<Finding> allowedAsUnparsable(
             MapperStatement statement, List<ParsedSql> variants, JavaPlace method, CheckResult found) {
-        if (!method.context().nonJobTables().isEmpty()
+        if (found.sites().isEmpty()
+                || !method.context().nonJobTables().isEmpty()
                 || variants.stream()
                         .flatMap(each -> each.writes().stream())
                         .noneMatch(Write.Unreadable.class::isInstance)) {

@@ -59,10 +59,16 @@ public final class ProgramCheck {
     private final Declarations declarations;
     private final LocalDate today;
     private final Progress progress;
+    private final SharedWork work;
+    private final boolean isTrial;
     private Optional<Protocols> last = Optional.empty();
     private final Map<LoadedModule, Schema> schemas = new HashMap<>();
 
     public ProgramCheck(Build build, Program program, LocalDate today, Progress progress) {
+        this(build, program, today, progress, new SharedWork());
+    }
+
+    ProgramCheck(Build build, Program program, LocalDate today, Progress progress, SharedWork work) {
         int files = program.read().stream()
                 .mapToInt(each -> each.inputs().sources().size())
                 .sum();
@@ -73,6 +79,8 @@ public final class ProgramCheck {
         this.declarations = build.declarations(program);
         this.today = today;
         this.progress = progress;
+        this.work = work;
+        this.isTrial = false;
     }
 
     private ProgramCheck(ProgramCheck first, JavaSources sources) {
@@ -82,26 +90,9 @@ public final class ProgramCheck {
         this.declarations = first.declarations;
         this.today = first.today;
         this.progress = first.progress;
-    }
-
-    /** If several programs use the claim tables of one database, collects the statements of them all. */
-    public static Optional<Protocols> sharedProtocols(Build build, String group, LocalDate today, Progress progress) {
-        List<Program> programs = build.programs().stream()
-                .filter(each -> each.tableGroup().equals(group) && !each.servesTests())
-                .filter(each -> each.judged().stream()
-                        .anyMatch(module -> !module.inputs().analysed().isEmpty()))
-                .filter(each -> !build.declarations(each).claims().isEmpty())
-                .toList();
-        if (programs.size() < 2) {
-            return Optional.empty();
-        }
-        Protocols protocols = new Protocols(build.declarations(programs.get(0)), false);
-        for (Program program : programs) {
-            new ProgramCheck(build, program, today, progress).run(protocols);
-            program.close();
-        }
-        protocols.settle();
-        return Optional.of(protocols);
+        this.work = first.work;
+        this.isTrial = true;
+        this.schemas.putAll(first.schemas);
     }
 
     /** Checks a program whose claim tables may be shared with others. */
@@ -119,18 +110,19 @@ public final class ProgramCheck {
     /** Makes one pass over a program, whose statements belong to protocols that the caller settles. */
     public Map<LoadedModule, Found> run(Protocols protocols) {
         last = Optional.of(protocols);
-        FenceChecker checker = InternalAccess.withCounters(new FenceChecker(declarations, today), counters());
+        EpochCounters counters = counters();
+        FenceChecker checker = InternalAccess.withCounters(new FenceChecker(declarations, today), counters);
         progress.now("reading the schema from migrations");
         for (LoadedModule module : program.judged()) {
-            schemas.put(module, new MigrationCheck(module.inputs(), checker).schema());
+            schemas.computeIfAbsent(module, key -> new MigrationCheck(module.inputs(), checker).schema());
         }
-        Schema shared = sharedSchema(checker);
-        IndirectCheck indirect = IndirectCheck.of(program.read(), declarations, checker, shared);
+        SharedWork.Known known = known(checker, counters);
         ProtocolView view = new ProtocolView(program, group);
         protocols.locateBy(view::line);
         Map<LoadedModule, Found> found = InternalAccess.of(
                         InternalAccess.engine(checker).addingTo(protocols))
-                .acrossStatements(each -> check(each, shared, indirect));
+                .acrossStatements(each -> check(each, known));
+        known.selfContained().addAll(sources.selfContained());
         if (!declarations.claims().isEmpty()) {
             view.unreadFile().ifPresent(path -> protocols.addUnread(Optional.empty(), path));
             found.values()
@@ -139,6 +131,19 @@ public final class ProgramCheck {
                             .forEach(each -> protocols.addIfUnread(each.rule(), each.table(), each.path())));
         }
         return found;
+    }
+
+    private SharedWork.Known known(FenceChecker checker, EpochCounters counters) {
+        SharedWork.Known known = work.of(program, declarations, counters, () -> {
+            Schema shared = sharedSchema(checker);
+            return new SharedWork.Known(shared, IndirectCheck.of(program.read(), declarations, checker, shared));
+        });
+        if (isTrial) {
+            // No verdict may rely on what a trial finds.
+            return new SharedWork.Known(known.schema(), known.indirect());
+        }
+        sources.skipUnrelated(known.selfContained());
+        return known;
     }
 
     /** Returns the statements of the claim tables that the last run has seen. */
@@ -200,11 +205,12 @@ public final class ProgramCheck {
         return schema;
     }
 
-    private Map<LoadedModule, Found> check(FenceChecker checker, Schema shared, IndirectCheck indirect) {
+    private Map<LoadedModule, Found> check(FenceChecker checker, SharedWork.Known known) {
+        IndirectCheck indirect = known.indirect();
         Map<String, JavaPlace> methods = statements().findAny().isEmpty() ? Map.of() : sources.mapperMethods();
         Map<LoadedModule, List<CheckResult>> results = new LinkedHashMap<>();
         List<MapperCheck.Result> mappers = new ArrayList<>();
-        FenceChecker ofCode = indirect.inform(checker.knowing(shared));
+        FenceChecker ofCode = indirect.inform(checker.knowing(known.schema()));
         if (!methods.isEmpty() && !declarations.claims().isEmpty()) {
             sources.followLocks(
                     declarations,
@@ -219,11 +225,19 @@ public final class ProgramCheck {
                             afterwards, declarations, methods, sources.checkedTypes(), sources::runsOnlyInJobs)
                     .check(module.inputs().statements(), List.of());
             mappers.add(own);
+            // Another module's migration may create a view, which only the shared schema has.
+            if (program.read().stream()
+                    .allMatch(each ->
+                            each.equals(module) || each.inputs().histories().isEmpty())) {
+                known.unrelated().addAll(own.unrelated());
+            }
             results.put(module, otherThanJava(module, checker, afterwards, own.found()));
         }
 
-        mappers.add(new MapperCheck(ofCode, declarations, methods, Set.of(), method -> false)
-                .check(List.of(), otherStatements()));
+        MapperCheck.Result others = new MapperCheck(ofCode, declarations, methods, Set.of(), method -> false)
+                .check(List.of(), otherStatements(known));
+        known.unrelated().addAll(others.unrelated());
+        mappers.add(others);
         NamedWrites named = new NamedWrites(sources.size() == 0 ? Map.of() : results, declarations, methods.keySet());
         JavaSources.Checked java = java(ofCode, mappers, named.all());
         KotlinFindings kotlin = new KotlinFindings(program);
@@ -328,7 +342,7 @@ public final class ProgramCheck {
     }
 
     /** Only for a table without an epoch column does it matter who calls the mapper of an unchecked module. */
-    private List<MapperStatement> otherStatements() {
+    private List<MapperStatement> otherStatements(SharedWork.Known known) {
         List<LoadedModule> judged = program.judged();
         return declarations.fenced().stream().allMatch(FencedTable::hasEpochColumn)
                 ? List.of()
@@ -336,6 +350,8 @@ public final class ProgramCheck {
                         .distinct()
                         .filter(each -> !judged.contains(each))
                         .flatMap(each -> each.inputs().statements().stream())
+                        // A query has no result of its own, but may be a part of a protocol.
+                        .filter(each -> hasClaimTable() || !known.unrelated().contains(each))
                         .toList();
     }
 

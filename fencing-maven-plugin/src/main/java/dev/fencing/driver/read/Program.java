@@ -9,6 +9,7 @@ import dev.fencing.source.FileRelations;
 import dev.fencing.source.JavaFile;
 import dev.fencing.source.JavaSources;
 import dev.fencing.source.ProjectClassPath;
+import dev.fencing.source.SharedTrees;
 import dev.fencing.table.Declarations;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ public final class Program implements AutoCloseable {
     private final List<LoadedModule> read;
     private final ModuleRelations relations;
     private final DeclaredNames names;
+    private final SharedTrees trees;
     private final Map<String, LoadedModule> moduleOfFile = new HashMap<>();
     private @Nullable ProjectClassPath classPath;
     private @Nullable JavaSources sources;
@@ -36,7 +38,13 @@ public final class Program implements AutoCloseable {
      * @param own the modules that are judged in this program, if they are checked at all
      * @param read these, and the other modules whose sources they may call or be called by
      */
-    Program(List<LoadedModule> own, List<LoadedModule> read, ModuleRelations relations, DeclaredNames names) {
+    Program(
+            List<LoadedModule> own,
+            List<LoadedModule> read,
+            ModuleRelations relations,
+            DeclaredNames names,
+            SharedTrees trees) {
+        this.trees = trees;
         this.names = names;
         this.own = List.copyOf(own);
         this.read = read;
@@ -61,7 +69,7 @@ public final class Program implements AutoCloseable {
     }
 
     /** Returns the options that all its own modules share: the root, the dialect and the front end. */
-    CheckConfig config() {
+    public CheckConfig config() {
         return own.get(0).config();
     }
 
@@ -124,7 +132,8 @@ public final class Program implements AutoCloseable {
                     SqlParser.forDialect(config().dialect()),
                     new FileRelations(
                             ofFiles((user, used) -> relations.withUsed(user).contains(used)),
-                            ofFiles(relations::runTogether)));
+                            ofFiles(relations::runTogether)),
+                    trees);
             sources.configureNames(names.prefixes(), names::isInSchema);
             sources.disableOpenInView(this::disablesOpenInView);
         }
@@ -163,7 +172,7 @@ public final class Program implements AutoCloseable {
         };
     }
 
-    /** Frees the syntax trees and the class path. */
+    /** Frees the analyses and the class path. The syntax trees stay until the next program is parsed. */
     @Override
     public void close() {
         sources = null;

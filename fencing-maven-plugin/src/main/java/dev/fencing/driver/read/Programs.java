@@ -1,6 +1,7 @@
 package dev.fencing.driver.read;
 
 import dev.fencing.driver.CheckConfig;
+import dev.fencing.source.SharedTrees;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
@@ -54,12 +55,14 @@ record Programs(ModuleRelations relations) {
                 }
             }
         }
+        SharedTrees trees = new SharedTrees();
         return drafts.stream()
                 .map(draft -> new Program(
                         draft.own(),
                         List.copyOf(draft.read()),
                         relations,
-                        names.apply(draft.own().get(0).module().tableGroup())))
+                        names.apply(draft.own().get(0).module().tableGroup()),
+                        trees))
                 .toList();
     }
 

@@ -16,6 +16,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.allowance.Offer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -82,6 +83,32 @@ public final class Trial {
                 && (OF_PROOFS.contains(finding.rule()) || OF_CALLS.contains(finding.rule()));
     }
 
+    /**
+     * Returns the members whose paths the second check must cover; empty if no call graph leads to some finding's code.
+     */
+    public static Optional<List<Member>> membersAtFault(ProgramIndex module, List<Finding> findings) {
+        CallGraph graph = CallGraph.of(module);
+        List<Member> all = new ArrayList<>();
+        for (Finding finding : findings) {
+            if (mayExplain(finding)) {
+                List<Member> own = membersOf(finding, graph);
+                // A statement in a mapper file or a constant is judged where it runs.
+                if (own.isEmpty() || own.stream().anyMatch(each -> each.field().isPresent())) {
+                    return Optional.empty();
+                }
+                all.addAll(own);
+                // The finding of a path names only the members that write. If its own file were skipped, it would look
+                // settled.
+                if (finding.code().isEmpty()) {
+                    module.files().stream()
+                            .filter(file -> file.path().equals(finding.path()))
+                            .forEach(file -> all.addAll(graph.members(file)));
+                }
+            }
+        }
+        return Optional.of(all);
+    }
+
     public Explained explain(Finding finding) {
         Finding same = remaining.get(placeOf(finding));
         Set<Doubt> doubts = needed.getOrDefault(placeOf(finding), Set.of());
@@ -98,9 +125,11 @@ public final class Trial {
                     List.of());
         }
         for (Finding other : appeared) {
-            if (areRelated(membersOf(finding), membersOf(other))) {
-                String place =
-                        membersOf(other).stream().map(Gap::name).findFirst().orElse(other.path());
+            if (areRelated(membersOf(finding, graph), membersOf(other, graph))) {
+                String place = membersOf(other, graph).stream()
+                        .map(Gap::name)
+                        .findFirst()
+                        .orElse(other.path());
                 return new Explained(
                         finding.saying(
                                 "A step is missing in " + place + ": " + other.message(),
@@ -132,7 +161,7 @@ public final class Trial {
      * epochs.
      */
     private Set<Doubt> neededBy(Finding finding, List<Assumptions.Reliance> hidden) {
-        List<Member> members = membersOf(finding);
+        List<Member> members = membersOf(finding, graph);
         return Stream.concat(
                         assumptions.reliances().stream().filter(each -> isAbout(each, finding)),
                         hidden.stream()
@@ -150,7 +179,7 @@ public final class Trial {
         if (reliance.rule() != (finding.rule() == Rule.UnfencedClaim ? Rule.UnfencedAcknowledgement : finding.rule())) {
             return false;
         }
-        List<Member> members = membersOf(finding);
+        List<Member> members = membersOf(finding, graph);
         return members.isEmpty()
                 ? !reliance.member().hasBody()
                 : members.contains(reliance.member())
@@ -171,7 +200,7 @@ public final class Trial {
      * Returns the members with a finding's code or its writes. Names identify them, because Kotlin's findings have been
      * moved.
      */
-    private List<Member> membersOf(Finding finding) {
+    private static List<Member> membersOf(Finding finding, CallGraph graph) {
         return Stream.concat(
                         Stream.of(finding),
                         finding.paths().stream()

@@ -48,6 +48,10 @@ public final class FileWrites {
         this.members = graph.positions(file);
     }
 
+    public boolean isEmpty() {
+        return writes.isEmpty();
+    }
+
     public List<PathWrite> in(Member member) {
         return List.copyOf(writes.getOrDefault(member, Map.of()).values());
     }

@@ -179,8 +179,11 @@ public final class ExecutedSql {
 
     /** Whether the SQL that a method sends itself may name a claim table. */
     public boolean mayNameClaimTable(Member member) {
-        return !member.hasBody()
-                || !withoutClaimTables.contains(member.in().file().path());
+        return !member.hasBody() || mayNameClaimTable(member.in().file());
+    }
+
+    public boolean mayNameClaimTable(SourceFile file) {
+        return !withoutClaimTables.contains(file.path());
     }
 
     /** Whether a call may begin or end a transaction by hand, or run code in the database that does. */

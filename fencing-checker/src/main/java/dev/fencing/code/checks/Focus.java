@@ -1,0 +1,60 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.SourceFile;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Limits a further check of the same files to the paths through some members. Those are the members of a second
+ * launcher, or the ones whose errors an assumption may settle.
+ *
+ * <p>A file can change the findings on such a path in three ways: the path runs its code, the path runs a statement
+ * that the file has stored, or the file has a part of a claim table's protocol. The call graph shows the first. An
+ * earlier check has shown for which files the other two are ruled out, and only those are skipped.
+ *
+ * @param selfContained the files that store no statement and have no part in a protocol
+ * @param quiet those of them that are also known to have no write and no finding in this program
+ */
+public record Focus(List<Member> members, Set<String> selfContained, Set<String> quiet) {
+
+    /** Skips no file. */
+    public static final Focus NONE = new Focus(List.of(), Set.of(), Set.of());
+
+    /** Returns the paths of the files that need not be evaluated, and tells the model that they name no claim table. */
+    Set<String> skippedFiles(TransactionModel model) {
+        if (selfContained.isEmpty()) {
+            return Set.of();
+        }
+        Links links = model.links();
+        Set<Member> callers = links.above(members.stream());
+        Set<Member> onPaths = Worklist.closure(
+                List.copyOf(callers), next -> links.from(next).stream().map(Links.Link::callee));
+        Set<String> skipped = new HashSet<>(selfContained);
+        callers.forEach(each -> skipped.remove(pathOf(each)));
+        onPaths.stream()
+                .map(Focus::pathOf)
+                .filter(path -> !quiet.contains(path))
+                .forEach(skipped::remove);
+        for (SourceFile file : model.module().files()) {
+            if (skipped.contains(file.path()) || quiet.contains(file.path())) {
+                model.evaluated(file, List.of());
+            }
+        }
+        // An assumption can turn a statement into a claim check, whose callers then have rules to keep.
+        for (Member member : onPaths) {
+            if (skipped.contains(pathOf(member)) && model.effects().reachesCheck(member)) {
+                skipped.remove(pathOf(member));
+            }
+        }
+        return skipped;
+    }
+
+    private static String pathOf(Member member) {
+        return member.in().file().path();
+    }
+}
