@@ -24,17 +24,10 @@
         <module>fencing-checker</module>
         <module>runtime-core</module>
         <module>fencing-testing</module>
-        <module>test-fixtures/parent</module>
-        <module>test-fixtures/support</module>
-        <module>test-fixtures/runtime</module>
-        <module>test-fixtures/spring</module>
         <module>fencing-maven-plugin</module>
         <module>fencing-gradle-plugin</module>
         <module>fencing-gradle-plugin/marker</module>
-        <module>test-fixtures/compilers</module>
         <module>test-fixtures</module>
-        <module>test-fixtures/goals</module>
-        <module>test-fixtures/builds</module>
     </modules>
 
     <properties>
@@ -92,8 +85,9 @@
         <!-- The profiles "lint" and "release" build the Javadoc. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
 
-        <!-- Tests with these tags run only in a profile; see CONTRIBUTING.md. The test modules have more tags. -->
-        <test.optional>long,jazzer</test.optional>
+        <!-- Tests with these tags run only in a profile; see CONTRIBUTING.md. -->
+        <test.optional>servers,gradle,kotlin,${test.outside-ci}</test.optional>
+        <test.outside-ci>long,jazzer,brokers,corpus,manual</test.outside-ci>
         <test.groups/>
         <test.excludedGroups>slow,${test.optional}</test.excludedGroups>
         <!-- Many tests provoke failures, so their logs go to surefire-reports/*-output.txt. -->
@@ -536,6 +530,7 @@
                         <java>
                             <includes>
                                 <include>src/*/java/**/*.java</include>
+                                <include>tools/src/*/java/**/*.java</include>
                             </includes>
                             <palantirJavaFormat>
                                 <version>${palantir-java-format.version}</version>
@@ -563,6 +558,19 @@
             <build>
                 <!-- A separate directory, so that this build never reuses unchecked classes. -->
                 <directory>${project.basedir}/target/lint</directory>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <artifactId>maven-surefire-plugin</artifactId>
+                            <configuration>
+                                <!-- A test fails, and is not skipped, if its server or Git's history is missing. -->
+                                <environmentVariables>
+                                    <CI>true</CI>
+                                </environmentVariables>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
                 <plugins>
                     <plugin>
                         <groupId>com.diffplug.spotless</groupId>
@@ -588,7 +596,7 @@
             </build>
         </profile>
         <profile>
-            <!-- README's first command: like "quick", and without tests. test-fixtures adds the demo itself. -->
+            <!-- README's first command: like "quick", and without tests. test-fixtures/integration adds the demo itself. -->
             <id>demo</id>
             <properties>
                 <large.type>pom</large.type>
@@ -662,6 +670,30 @@
                 <test.groups>long</test.groups>
                 <test.excludedGroups/>
                 <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+            </properties>
+        </profile>
+        <profile>
+            <!-- MySQL, PgBouncer and a PostgreSQL replica from the PATH: -Pservers; see CONTRIBUTING.md. -->
+            <id>servers</id>
+            <properties>
+                <test.groups>servers</test.groups>
+                <test.excludedGroups>${test.outside-ci}</test.excludedGroups>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Tests whose programs CI does not install, such as clusters and a browser: -Pmanual; see CONTRIBUTING.md. -->
+            <id>manual</id>
+            <properties>
+                <test.groups>manual</test.groups>
+                <test.excludedGroups/>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Listeners on embedded ActiveMQ and Kafka brokers: -Pbrokers; see CONTRIBUTING.md. -->
+            <id>brokers</id>
+            <properties>
+                <test.groups>brokers</test.groups>
+                <test.excludedGroups/>
             </properties>
         </profile>
         <profile>

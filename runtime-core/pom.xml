@@ -15,6 +15,11 @@
     <name>Fencing runtime</name>
     <description>Job claims, leases, fencing tokens and fenced writes on plain JDBC.</description>
 
+    <properties>
+        <!-- Skips only this module's tests, in a build of the modules that need it. -->
+        <runtime.skipTests>${skipTests}</runtime.skipTests>
+    </properties>
+
     <dependencies>
         <!-- For the integration subpackages. None of these reaches a user's class path. -->
         <dependency>
@@ -80,6 +85,12 @@
                 </executions>
             </plugin>
             <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <skipTests>${runtime.skipTests}</skipTests>
+                </configuration>
+            </plugin>
+            <plugin>
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
                     <archive>
@@ -102,4 +113,52 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- A build with -Dmaven.test.skip neither builds nor downloads the test databases. -->
+            <id>test-dependencies</id>
+            <activation>
+                <property>
+                    <name>maven.test.skip</name>
+                    <value>!true</value>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>dev.fencing</groupId>
+                    <artifactId>fencing-test-databases</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>net.jqwik</groupId>
+                    <artifactId>jqwik</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <!-- Runs the tests of MySQL's driver on MySQL from the PATH, and skips the other databases; see CONTRIBUTING.md. -->
+            <id>servers</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <configuration>
+                            <groups combine.self="override"/>
+                            <excludes>
+                                <!-- It does not use MySQL's driver. -->
+                                <exclude>ProtocolModelTest</exclude>
+                            </excludes>
+                            <systemPropertyVariables>
+                                <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+                                <fencing.test.mysql>true</fencing.test.mysql>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

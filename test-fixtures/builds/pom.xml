@@ -8,14 +8,13 @@
         <groupId>dev.fencing</groupId>
         <artifactId>fencing-test-parent</artifactId>
         <version>0.12.0</version>
-        <relativePath>../parent/pom.xml</relativePath>
     </parent>
 
     <artifactId>fencing-test-builds</artifactId>
     <packaging>pom</packaging>
 
     <name>Builds that use Fencing</name>
-    <description>Builds projects with the packaged artifacts. As a module, this runs while test-fixtures compiles.</description>
+    <description>Builds projects with the packaged artifacts. As a module, this runs beside the integration tests.</description>
 
     <properties>
         <maven.install.skip>true</maven.install.skip>

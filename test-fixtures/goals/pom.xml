@@ -8,7 +8,6 @@
         <groupId>dev.fencing</groupId>
         <artifactId>fencing-test-parent</artifactId>
         <version>0.12.0</version>
-        <relativePath>../parent/pom.xml</relativePath>
     </parent>
 
     <artifactId>fencing-test-goals</artifactId>

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class Seeds {
 
-    private static final Path CASES = Path.of("../test-fixtures/src/test/resources/cases/sql");
+    private static final Path CASES = Path.of("../test-fixtures/integration/src/test/resources/cases/sql");
 
     private Seeds() {}
 

@@ -20,7 +20,7 @@ final class ParsedScriptTest {
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mysql", "sqlserver", "oracle"})
     void stepsMatchAFullParseForAllLabelledScripts(String dialect) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("../test-fixtures/src/test/resources/cases/sql"))) {
+        try (Stream<Path> files = Files.list(Path.of("../test-fixtures/integration/src/test/resources/cases/sql"))) {
             List<Path> scripts = files.filter(Files::isRegularFile).toList();
             assertThat(scripts).isNotEmpty();
             for (Path script : scripts) {

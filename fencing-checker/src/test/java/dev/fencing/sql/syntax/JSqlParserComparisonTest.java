@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the tables and aliases that this parser and JSqlParser find in each SELECT that JSqlParser accepts. */
 final class JSqlParserComparisonTest {
 
-    private static final Path CASES = Path.of("../test-fixtures/src/test/resources/cases/sql");
+    private static final Path CASES = Path.of("../test-fixtures/integration/src/test/resources/cases/sql");
 
     private final Random random = new Random(1);
 
