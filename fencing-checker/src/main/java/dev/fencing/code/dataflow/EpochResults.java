@@ -38,7 +38,7 @@ public record EpochResults(ProgramIndex module) {
 
     private static final String CLAIM = "claim";
     private static final String FOREIGN = "foreign";
-    private static final Value GIVEN = new Value.Plain(Provenance.GIVEN);
+    private static final Value GIVEN = new Value.Plain(Provenance.Other.GIVEN);
 
     /** Whether a method only hands on what a claim has returned. */
     public boolean returnsClaim(Callee callee) {
@@ -102,7 +102,7 @@ public record EpochResults(ProgramIndex module) {
 
     /** Whether a value in such an evaluation comes from one of those objects. */
     public static boolean isGiven(Provenance source) {
-        return source.equals(Provenance.GIVEN);
+        return source.equals(Provenance.Other.GIVEN);
     }
 
     private Set<String> summary(Callee callee, Set<Integer> foreign) {

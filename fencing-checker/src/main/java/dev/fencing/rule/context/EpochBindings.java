@@ -86,7 +86,7 @@ public final class EpochBindings {
     public EpochBindings withTickets() {
         Provenance.OfParameters withTickets = (name, ordinal) -> {
             Provenance source = Provenance.in(bindings, name, ordinal);
-            return source.equals(Provenance.TICKET) ? new Provenance.Claim() : source;
+            return source.equals(Provenance.Other.TICKET) ? new Provenance.Claim() : source;
         };
         return new EpochBindings(withTickets, sql, ofMapper);
     }

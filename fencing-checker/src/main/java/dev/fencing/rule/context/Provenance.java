@@ -6,12 +6,6 @@ import java.util.Optional;
 /** Where a value comes from. The released {@link Bindings.Source} cannot tell the kinds of {@link Other} apart. */
 public sealed interface Provenance {
 
-    /** The claim's ticket. It is accepted where a claim table compares its ticket, and nowhere else. */
-    Provenance TICKET = new Other(Kind.TICKET, "", "");
-
-    /** The foreign object with which a method is evaluated, to see where its epoch goes. */
-    Provenance GIVEN = new Other(Kind.GIVEN, "argument", "");
-
     /** The claim's epoch. */
     record Claim() implements Provenance {}
 
@@ -34,6 +28,12 @@ public sealed interface Provenance {
      */
     record Other(Kind kind, String type, String code) implements Provenance {
 
+        /** The claim's ticket. It is accepted where a claim table compares its ticket, and nowhere else. */
+        public static final Other TICKET = new Other(Kind.TICKET, "", "");
+
+        /** The foreign object with which a method is evaluated, to see where its epoch goes. */
+        public static final Other GIVEN = new Other(Kind.GIVEN, "argument", "");
+
         public Other(String code) {
             this(Kind.PLAIN, "", code);
         }
@@ -50,7 +50,6 @@ public sealed interface Provenance {
     }
 
     /** The bindings that the Java analysis gives to the SQL engine. */
-    @FunctionalInterface
     interface OfParameters extends Bindings {
 
         Provenance of(String name, int ordinal);

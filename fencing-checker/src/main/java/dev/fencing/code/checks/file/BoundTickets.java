@@ -22,7 +22,7 @@ public record BoundTickets(ProgramIndex module, ProgramIndex.Known in, Optional<
         return bound.source() instanceof Provenance.Claim
                         && EpochTypes.of(module).hasTickets()
                         && method.filter(each -> isTicket(each, bound.at())).isPresent()
-                ? Provenance.TICKET
+                ? Provenance.Other.TICKET
                 : bound.source();
     }
 

@@ -143,7 +143,7 @@ public final class UntracedEpoch {
      */
     public static boolean isAssumed(Provenance source, SourceFile file, Span at, TransactionModel model) {
         if (source instanceof Provenance.Claim
-                || source.equals(Provenance.TICKET)
+                || source.equals(Provenance.Other.TICKET)
                 || !model.sql().hasClaimTables()
                 || !model.assumptions().mayCover(Premise.SAME_JOB)) {
             return false;
