@@ -298,7 +298,8 @@ final class OriginTrace {
             origins.add(change.from(Source.LOCKED));
         } else if (change.depth() != Depth.REACHABLE && new RowLocks(module).areTakenBy(body, call)) {
             origins.add(change.from(Source.ROW_LOCKED));
-        } else if (Containers.returnsArgument(call.name())) {
+        } else if (Containers.returnsArgument(call.name())
+                && !body.types().callees().hasSource(call)) {
             follow(call.arguments(), change);
         } else if (SavingCalls.saves(body, call)) {
             origins.add(change.from(Source.SAVED));
