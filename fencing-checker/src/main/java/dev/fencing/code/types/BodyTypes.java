@@ -1,6 +1,5 @@
 package dev.fencing.code.types;
 
-import dev.fencing.code.value.Callee;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
@@ -20,6 +19,7 @@ import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
