@@ -7,8 +7,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class FixpointTest {
 
     private Fixpoint<Integer, Integer> values = new Fixpoint<>(Set::of);
