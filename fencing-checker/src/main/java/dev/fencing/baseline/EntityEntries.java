@@ -1,5 +1,7 @@
 package dev.fencing.baseline;
 
+import java.util.regex.Pattern;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.EntityOperations;
@@ -71,6 +73,21 @@ final class EntityEntries {
                 && entry.table().equals(write.entry().table())
                 && (entry.text().startsWith(CHANGE_TEXT)
                         || entry.fingerprint().equals(fingerprint(write, EntityOperations.SAVE_NEW)));
+    }
+
+    /**
+     * Whether a change is a call of an entry's writer. A method that changes its parameter is reported itself only as long
+     * as no caller is known, and a later release may find one.
+     */
+    static boolean isMadeByWriterOf(BaselineEntry entry, Occurrence write) {
+        if (!operation(write).equals(EntityOperations.CHANGE) || write.path().isEmpty()) {
+            return false;
+        }
+        CallPaths.Place call = write.path().get().write().write();
+        String writer = entry.owner().writer();
+        Pattern name = Pattern.compile("\\b" + Pattern.quote(writer.substring(writer.indexOf('.') + 1)) + "\\s*\\(");
+        int end = Math.min(call.at().end(), call.text().length());
+        return name.matcher(call.text()).region(Math.min(call.at().start(), end), end).find();
     }
 
     private static String fingerprint(Occurrence write, String operation) {

@@ -29,7 +29,8 @@ public record LambdaParameters(BodyTypes types) {
 
     /** Returns the type of a parameter. */
     public StaticType type(Expression closure, int index) {
-        StaticType target = target(closure);
+        Optional<StaticType> element = asElement(closure);
+        StaticType target = element.orElseGet(() -> target(closure));
         StaticType declared = passed(Libraries.ALL.operations(target.name(), ""), index)
                 .or(() -> abstractMethod(target)
                         .map(method -> types.generics.substitute(
@@ -40,12 +41,26 @@ public record LambdaParameters(BodyTypes types) {
                         ? StaticType.of("long")
                         : target.argument(
                                 target.name().endsWith("BinaryOperator") ? 0 : index - fixedParameters(target)));
-        return declared.isAny()
+        return declared.isAny() && element.isEmpty()
                 ? types.syntax()
                         .consumer(closure)
                         .map(call -> byConvention(call, closure, index))
                         .orElse(StaticType.ANY)
                 : declared;
+    }
+
+    /**
+     * Returns the type of the elements if a closure is put into a collection, as in {@code Map.of(key, each -> …)}. It is
+     * no callback of that call, so the collection's contents say nothing about its parameters.
+     */
+    private Optional<StaticType> asElement(Expression closure) {
+        return types.syntax()
+                .consumer(closure)
+                .filter(call -> Containers.takesElement(call.name())
+                        && !call.name().equals(BodySyntax.CONSTRUCTOR)
+                        && Containers.isSynchronous(types.callees().receiverType(call)))
+                .map(call -> types.isStatic(call) ? target(call) : types.callees().calledOn(call))
+                .map(StaticType::element);
     }
 
     /** Returns the type that a closure returns. */
@@ -102,8 +117,8 @@ public record LambdaParameters(BodyTypes types) {
                     : StaticType.FOREIGN;
         }
         Optional<StaticType> listed = passed(operations, index)
-                .or(() -> types.classes(call.arguments()).stream().skip(index).findFirst());
-        if (listed.isPresent() || Callbacks.flow(call.name()) == Callbacks.Flow.STORE) {
+                .or(() -> types.classes(call.arguments()).stream().skip(index).findFirst().map(StaticType::guess));
+ if (listed.isPresent() || Callbacks.flow(call.name()) == Callbacks.Flow.STORE) {
             return listed.orElse(StaticType.ANY);
         } else if (types.isStatic(call)
                 && (Containers.isContainer(types.callees().receiverType(call))
