@@ -182,6 +182,7 @@ public record SurveyedJobTable(
             lines.add(
                     "wrap " + Counted.list(wrapped, limit)
                             + " in a @Transactional @ClaimStatement method of a bean, which tests the update count, reads the job again by its key, and returns it");
+            lines.add("call that method outside any transaction, so that the claim commits before the work, and JPA returns no older copy of the job");
         }
         if (!hasToken()) {
             lines.add(

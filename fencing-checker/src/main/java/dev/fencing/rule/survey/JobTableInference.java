@@ -145,12 +145,18 @@ public final class JobTableInference {
                                 isHeartbeat ? ClaimTable.LeaseKind.HEARTBEAT : ClaimTable.LeaseKind.UNKNOWN,
                                 token.filter(this::isTicket).isPresent()),
                         token.isPresent())
-                .table(doubts(lease, isHeartbeat, readings));
+                .table(doubts(key, lease, isHeartbeat, readings));
     }
 
     /** Says why a setting may be wrong: the statements do not show it, or another reading has as much evidence. */
-    private Map<String, String> doubts(String lease, boolean isHeartbeat, List<ClaimCandidate> readings) {
+    private Map<String, String> doubts(List<String> key, String lease, boolean isHeartbeat, List<ClaimCandidate> readings) {
         Map<String, String> doubts = new HashMap<>();
+        for (String column : key) {
+            // An entity's own statements use its key.
+            if (table.all().stream().noneMatch(each -> each.isOfEntity() || each.tested().anyMatch(column::equals))) {
+                doubts.put("keyColumns", "no statement is seen to select a job by " + column);
+            }
+        }
         if (!best.hasLease()) {
             doubts.put("leaseColumn", "no statement tests the age of a held job");
         } else if (!claim.assigns(lease)) {
