@@ -103,6 +103,10 @@ public record Gap(GapKind kind, List<String> details, Optional<Position> exit, O
         return GapKind.OTHER_EPOCH.of(name(method)).ofCheck(method);
     }
 
+    public static Gap regrouped(Member method) {
+        return GapKind.REGROUPED.of(name(method)).ofCheck(method);
+    }
+
     public static Gap otherKey(Member method) {
         return GapKind.OTHER_KEY.of(name(method)).ofCheck(method);
     }

@@ -40,6 +40,9 @@ public enum GapKind {
     CALLBACK(
             "it is in a callback, listener or task that is not known to run inside the transaction",
             "Begin a transaction in the callback, and check the claim there."),
+    STORED_FUNCTION(
+            "a function in the field %s runs it, and the proof does not follow the calls of that function",
+            "Remove the stored function, and call its code directly, for example from a switch. A worker must do so after its claim check, in the same transaction."),
     UNFOLLOWED(
             "the way from the claim check to the write could not be followed",
             "Check the claim and write in one short method, without recursion, and execute the statement where it is built."),
@@ -70,6 +73,11 @@ public enum GapKind {
     OTHER_EPOCH(
             "the claim check in %s is not known to compare the epoch of one claim",
             "Bind the epoch or ticket that the @ClaimStatement method has returned for this job.", FixKind.TAKE_EPOCH),
+    REGROUPED(
+            "the claim check in %s takes its job from a collection that is not known to be the claim's result",
+            "Let the claim return a record for each job, with its key and its @FencingEpoch. Loop over that result, and do the work, the check and the writes for one record at a time."
+                    + "\nIf the work needs the whole batch, keep the check, and put @UnfencedWriteAllowed(tables = \"…\", reason = \"…\") on a method that has only this write. Nothing proves it then, so add a takeover test that fails without the check.",
+            FixKind.TAKE_EPOCH),
     OTHER_KEY(
             "the claim check in %s is not known to take its key and its epoch from the same claim",
             "Bind both from one object that the claim has returned.", FixKind.TAKE_EPOCH),

@@ -102,20 +102,66 @@ public final class PathFixes {
                 + (language == Language.KOTLIN && startsCoroutine(chain) ? CARRY_COROUTINE : "");
     }
 
-    /** Returns the alternative to a claim check, for a path on which no claim is known. */
-    public Optional<String> unlessWorker(ReportedPath route) {
-        Start start = route.start();
+    /**
+     * Returns the alternative to a claim check, for paths on which no claim is known. It names the methods where they
+     * begin, because a worker may run the code below those too.
+     */
+    public Optional<String> unlessWorker(List<ReportedPath> routes) {
+        if (!mayBeOtherCode(routes.get(0))) {
+            return Optional.empty();
+        }
+        List<ReportedPath> others = routes.stream().filter(this::mayBeOtherCode).toList();
+        Set<Member> withCallback = others.stream()
+                .filter(PathFixes::isCallback)
+                .map(each -> each.first().member())
+                .collect(Collectors.toSet());
+        // A callback that may also run in place has a second route, from the method around it.
+        List<String> methods = others.stream()
+                .filter(each -> isCallback(each) || !withCallback.contains(each.first().member()))
+                .map(this::beginning)
+                .distinct()
+                .toList();
+        String annotation = language.nonJobWriter(tables(routes.get(0).step()), !withCallback.isEmpty());
+        return Optional.of(annotation + " on " + listed(methods) + ".");
+    }
+
+    private boolean mayBeOtherCode(ReportedPath route) {
         Member first = route.first().member();
-        boolean isCallback = start == Start.ESCAPED || start == Start.LISTENER;
-        boolean mayBeOtherCode = isCallback
+        return isCallback(route)
                 ? !Initiators.of(graph).of(first).contains(Initiators.Kind.WORKER)
                         && !Links.of(graph)
                                 .above(EpochTypes.of(graph.module()).claimMethods().stream())
                                 .contains(first)
-                : !start.hasClaim() && !start.isBackground();
-        return mayBeOtherCode
-                ? Optional.of(language.nonJobWriter(tables(route.step()), isCallback) + ".")
-                : Optional.empty();
+                : !route.start().hasClaim() && !route.start().isBackground();
+    }
+
+    private static boolean isCallback(ReportedPath route) {
+        return route.start() == Start.ESCAPED || route.start() == Start.LISTENER;
+    }
+
+    /** An annotation on the method that registers a callback does not cover that callback. */
+    private String beginning(ReportedPath route) {
+        PathStep first = route.first();
+        if (route.start() != Start.ESCAPED || messages.isAsynchronous(first.member())) {
+            return PathMessages.name(first.member());
+        }
+        List<String> callees = ofSameCall(first)
+                .map(PathStep::next)
+                .flatMap(next -> next instanceof PathStep.Call call ? Stream.of(call.callee()) : Stream.empty())
+                .filter(writers::fits)
+                .distinct()
+                .map(PathMessages::name)
+                .toList();
+        if (callees.isEmpty()) {
+            return "a method of another bean, to which you move the callback's work";
+        }
+        List<String> names = callees.stream().distinct().toList();
+        return (names.size() < callees.size() ? "each overload of " : "") + listed(names);
+    }
+
+    private static String listed(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
+                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
     }
 
     private boolean startsCoroutine(List<PathStep> chain) {
@@ -254,13 +300,11 @@ public final class PathFixes {
                 .map(each -> PathMessages.name(each.first().member()))
                 .distinct()
                 .toList();
-        String list = String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
-                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
         ReportedPath route = routes.get(0);
         return (route.lacksLease()
                         ? "Give each of these jobs a lease: "
                         : "Give a lease to those of these methods that are jobs: ")
-                + list + ". For the first, " + uncapitalize(startJob(route));
+                + listed(names) + ". For the first, " + uncapitalize(startJob(route));
     }
 
     private String escaped(ReportedPath route, List<PathStep> chain) {

@@ -1,5 +1,7 @@
 package dev.fencing.code.checks.assumed;
 
+import java.util.Collections;
+import java.util.List;
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
@@ -24,7 +26,7 @@ final class Rewrites {
     private Rewrites() {}
 
     /** Returns nothing if the usual fix fits. */
-    static Optional<String> of(Finding finding, Set<Doubt> doubts, CallGraph graph) {
+    static Optional<String> of(Finding finding, Set<Doubt> doubts, List<Member> code, CallGraph graph) {
         if (finding.fixKind() == FixKind.MARK_EPOCH) {
             return Optional.empty();
         }
@@ -44,11 +46,11 @@ final class Rewrites {
                         Premise.NO_FURTHER_WORK,
                         Premise.SAME_JOB)
                 .filter(premise -> doubts.stream().anyMatch(each -> each.premise() == premise))
-                .flatMap(premise -> of(finding, premise, graph).stream())
+                .flatMap(premise -> of(finding, premise, code, graph).stream())
                 .findFirst();
     }
 
-    private static Optional<String> of(Finding finding, Premise premise, CallGraph graph) {
+    private static Optional<String> of(Finding finding, Premise premise, List<Member> code, CallGraph graph) {
         Rule rule = finding.rule();
         boolean isWrite = rule == Rule.UnfencedWrite;
         boolean needsCheck = isWrite || rule == Rule.UnfencedAcknowledgement;
@@ -73,7 +75,7 @@ final class Rewrites {
             case SAME_JOB ->
                 when(
                         needsCheck || rule == Rule.EpochNotFromClaim,
-                        returnsOnlyKeys(graph)
+                        returnsOnlyKeys(code, graph)
                                 ? "Let the claim return each key with its ticket, in a record with @FencingEpoch on the ticket. Pass both on from that record."
                                 : "Pass the claim's result to this code as an argument, with no queue, map, field or conversion on the way. Take the job's values only from that.");
             case SAVES_LOCKED_JOB -> Optional.empty();
@@ -87,11 +89,18 @@ final class Rewrites {
     }
 
     /** The result of such a claim has no ticket to pass on. */
-    private static boolean returnsOnlyKeys(CallGraph graph) {
+    private static boolean returnsOnlyKeys(List<Member> code, CallGraph graph) {
         EpochTypes epochs = EpochTypes.of(graph.module());
+        Links links = Links.of(graph);
+        Set<Member> callers = links.above(code.stream());
+        // A program may have several queues.
+        List<Member> own = epochs.claimMethods().stream()
+                .filter(claim -> !Collections.disjoint(callers, links.above(Stream.of(claim))))
+                .toList();
+        List<Member> claims = own.isEmpty() ? epochs.claimMethods() : own;
         return epochs.hasTickets()
-                && !epochs.claimMethods().isEmpty()
-                && epochs.claimMethods().stream()
+                && !claims.isEmpty()
+                && claims.stream()
                         .flatMap(claim -> graph.callers(claim).stream())
                         .map(site -> graph.body(site.caller()).type(site.call()))
                         .allMatch(type -> type.isContainer()

@@ -124,16 +124,19 @@ public final class Trial {
                             : finding.saying(same.message(), same.fix().text()).fixedBy(finding.fixKind()),
                     List.of());
         }
+        Optional<String> rewrite = Rewrites.of(finding, doubts, membersOf(finding, graph), graph);
         for (Finding other : appeared) {
             if (areRelated(membersOf(finding, graph), membersOf(other, graph))) {
                 String place = membersOf(other, graph).stream()
                         .map(Gap::name)
                         .findFirst()
                         .orElse(other.path());
+                // The other step alone would bring this error back.
+                Optional<String> own = finding.fixKind() == FixKind.MARK_EPOCH ? finding.remedy() : rewrite;
                 return new Explained(
                         finding.saying(
                                 "A step is missing in " + place + ": " + other.message(),
-                                other.remedy().orElse("")),
+                                other.remedy().orElse("") + own.map(fix -> "\nThe code shown here needs a change too. " + fix).orElse("")),
                         List.of());
             }
         }
@@ -150,7 +153,7 @@ public final class Trial {
                         .thenComparing(Offer::fact))
                 .toList();
         return new Explained(
-                Rewrites.of(finding, doubts, graph)
+                rewrite
                         .map(fix -> finding.saying(finding.message(), fix))
                         .orElse(finding),
                 offers);

@@ -243,7 +243,7 @@ public final class EpochAdvice {
                 .map(
                         method -> "The comparison in " + PathMessages.name(method)
                                 + " does not count here. Move it into the condition of an UPDATE of the job's row, and write only after that has found the row.")
-                .orElse(finding.fix().usual().text());
+                .orElse(usualCheck(finding));
         return finding.advising(finding.fix()
                 .withUsual(check
                         + (usesWrapper(member) ? " Use a mapper's SQL, not a query wrapper." : "")
@@ -251,6 +251,12 @@ public final class EpochAdvice {
                         + (facts.around(member).stream().anyMatch(facts::hasEpoch)
                                 ? ""
                                 : " Pass the epoch in a parameter with @FencingEpoch.")));
+    }
+
+    private String usualCheck(Finding finding) {
+        return declarations.claims().stream().anyMatch(ClaimTable::hasStatus)
+                ? finding.fix().usual().text()
+                : "First update the job's row, or select it FOR UPDATE, by its key and the claim's epoch or ticket. Skip this write if that finds no row.";
     }
 
     /** A call has one finding for all the tables that it writes. */

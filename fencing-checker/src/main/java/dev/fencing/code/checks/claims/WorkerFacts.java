@@ -110,6 +110,11 @@ public final class WorkerFacts {
         return member.hasBody() && !member.isCompiled() && transactions.mayBegin(member);
     }
 
+    boolean beginsAroundClaim(Member member) {
+        return transactions.spring().advice(member).transaction().isPresent()
+                && transactions.callees(member).anyMatch(transactions::claims);
+    }
+
     boolean beginsAround(Member member, Span at) {
         return begins(member)
                 && graph.body(member).syntax().calls().stream()

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.paths;
 
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathFixes;
 import dev.fencing.code.checks.advice.PathMessages;
@@ -326,11 +327,11 @@ public final class PathCheck {
                             "Run the check of the Maven or Gradle plugin, which reads those, and decides.")
                     .along(descriptions.of(routes));
         }
-        Gap fault = checked.fault(route.steps());
+        Gap fault = gapOf(route);
         Fix fix = Fix.of(fault.fix());
         if (fault.fixKind() == FixKind.ADD_CHECK) {
             Optional<String> other =
-                    fixes.apply(PathMessages.language(step.member())).unlessWorker(route);
+                    fixes.apply(PathMessages.language(step.member())).unlessWorker(routes);
             fix = other.isPresent() ? fix.and(Fix.Caller.NO_JOB, other.get()) : fix;
         }
         Finding finding = at.saying(subject + ", but " + fault.problem() + calls + ".", fault.fix())
@@ -348,6 +349,13 @@ public final class PathCheck {
                 && !route.foreign()
                 && !route.isMoved();
         return isForAll ? finding : finding.along(descriptions.of(routes));
+    }
+
+    private Gap gapOf(ReportedPath route) {
+        Gap gap = checked.fault(route.steps());
+        Member first = route.first().member();
+        boolean isStored = route.start() == Start.ESCAPED && first.field().isPresent();
+        return isStored && gap.kind() == GapKind.NO_CHECK ? GapKind.STORED_FUNCTION.of(PathMessages.name(first)) : gap;
     }
 
     /** Names each remedy that some of the routes need. */

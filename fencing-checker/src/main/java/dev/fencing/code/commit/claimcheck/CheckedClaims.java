@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.claimcheck;
 
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.program.AssumedSql;
@@ -77,7 +78,8 @@ public record CheckedClaims(
                         && check.hasKey()
                         && assumed().isKeptTicket(key.values(), epoch, sql, call));
         if (!isOfClaim && assumed.get().isEmpty()) {
-            flaws.flaw(Gap.otherEpoch(call.frame().member()));
+            Member method = call.frame().member();
+            flaws.flaw(isOfOtherCollection(epoch) ? Gap.regrouped(method) : Gap.otherEpoch(method));
             return Set.of();
         }
         if (!check.hasKey() && !model.claimMethods().giveEachRowItsTicket(check.table())) {
@@ -151,6 +153,10 @@ public record CheckedClaims(
     private Set<ClaimId> flawed(Invocation call, String why) {
         flaws.flaw(Gap.flawedCheck(call.frame().member(), why));
         return Set.of();
+    }
+
+    private static boolean isOfOtherCollection(Tracked value) {
+        return value.epoch() && value.claim().isPresent() && value.identity().flatMap(Identity::collection).isPresent();
     }
 
     private static boolean isEpochOfOneClaim(Tracked value) {
