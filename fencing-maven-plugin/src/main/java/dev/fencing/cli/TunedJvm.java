@@ -20,6 +20,10 @@ public final class TunedJvm {
             "-XX:TieredStopAtLevel=1",
             // The first option shrinks the code cache to less than a large project fills.
             "-XX:ReservedCodeCacheSize=240m",
+            // It also doubles this limit, and the further inlining takes longer than it saves.
+            "-XX:C1InlineStackLimit=5",
+            // One thread is enough for the quick compiler, and takes less CPU time than several.
+            "-XX:CICompilerCount=1",
             // JavaParser's lexer is one method, which the JVM would otherwise only interpret.
             "-XX:-DontCompileHugeMethods",
             "-XX:+UseSerialGC",
