@@ -111,13 +111,22 @@ public final class Chars implements CharSequence {
         }
         Objects.checkFromToIndex(from, to, length);
         char[] copy = new char[to - from];
+        copy(from, to, copy);
+        return new String(copy);
+    }
+
+    /** Copies a range to the start of an array, which a loop reads much faster than it calls {@link #charAt}. */
+    void copy(int from, int to, char[] copy) {
+        if (string != null) {
+            string.getChars(from, to, copy, 0);
+            return;
+        }
         for (int at = from; at < to; ) {
             Piece piece = pieces.get(pieceAt(at));
             int count = Math.min(to, piece.end) - at;
             piece.buffer.get(at + piece.shift, copy, at - from, count);
             at += count;
         }
-        return new String(copy);
     }
 
     public int indexOf(char wanted) {

@@ -12,6 +12,7 @@ public final class PrefixedPattern {
 
     private static final int LENGTH = 3;
     private static final int MASK = (1 << 15) - 1;
+    private static final int BLOCK = 512;
 
     private final Pattern pattern;
     private final boolean[] mayBegin = new boolean[MASK + 1];
@@ -33,20 +34,34 @@ public final class PrefixedPattern {
 
     /** Returns the first match that begins at or after a position. */
     public Optional<Matcher> find(CharSequence text, int from) {
+        Chars chars = Chars.of(text);
+        char[] block = new char[Math.min(BLOCK, chars.length())];
         Matcher matcher = null;
-        for (int at = from, end = text.length(), hash = 0; at < end; at++) {
-            hash = roll(hash, text.charAt(at));
-            int start = at + 1 - LENGTH;
-            if (mayBegin[hash] && start >= from) {
+        // The blocks overlap, so that each prefix is whole in one of them.
+        for (int start = from; start <= chars.length() - LENGTH; start += BLOCK - LENGTH + 1) {
+            int size = Math.min(BLOCK, chars.length() - start);
+            chars.copy(start, start + size, block);
+            for (int at = nextPrefix(block, 0, size); at >= 0; at = nextPrefix(block, at + 1, size)) {
                 if (matcher == null) {
                     matcher = pattern.matcher(text).useTransparentBounds(true).useAnchoringBounds(false);
                 }
-                if (matcher.region(start, end).lookingAt()) {
+                if (matcher.region(start + at, chars.length()).lookingAt()) {
                     return Optional.of(matcher);
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the first position in a range at which a prefix may begin, or -1. */
+    private int nextPrefix(char[] block, int from, int to) {
+        for (int at = from, hash = 0; at < to; at++) {
+            hash = roll(hash, block[at]);
+            if (mayBegin[hash] && at + 1 - LENGTH >= from) {
+                return at + 1 - LENGTH;
+            }
+        }
+        return -1;
     }
 
     /** Keeps five bits of each of the last three characters, which do not depend on a letter's case. */

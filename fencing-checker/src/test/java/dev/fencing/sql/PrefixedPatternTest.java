@@ -2,6 +2,7 @@ package dev.fencing.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.CharBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -15,6 +16,18 @@ final class PrefixedPatternTest {
     private static final String REGEX = "(?im)\\bupdate\\b|^delete|(?<!x)<map$";
     private static final List<String> PIECES =
             List.of("update", "UpDaTe", "upd", "DELETE", "<map", "x", "é", " ", "\n");
+
+    @Test
+    void findsAMatchAtEveryPositionOfALongText() {
+        PrefixedPattern prefixed = new PrefixedPattern("set", "set");
+        for (int at = 0; at < 1_600; at++) {
+            String text = "s".repeat(at) + "set";
+            for (CharSequence each : List.of(text, text + " ".repeat(600), Chars.of(CharBuffer.wrap(text)))) {
+                assertThat(prefixed.find(each, 0).map(Matcher::start)).contains(at);
+                assertThat(prefixed.find(each, at + 1)).isEmpty();
+            }
+        }
+    }
 
     @Test
     void findsWhatTheJdkFinds() {

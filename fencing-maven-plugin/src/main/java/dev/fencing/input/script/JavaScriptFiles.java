@@ -1,8 +1,8 @@
 package dev.fencing.input.script;
 
 import dev.fencing.input.format.TextFile;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.PrefixedPattern;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -46,25 +46,30 @@ public final class JavaScriptFiles {
 
     /** Returns the text without the comments that can be recognised without parsing it. */
     public static String code(TextFile file) {
-        Chars text = file.chars();
+        // Unlike toString, this leaves no copy in the file.
+        String text = file.chars().substring(0, file.chars().length());
         Matcher comment = COMMENT.matcher(text).useTransparentBounds(true).useAnchoringBounds(false);
-        StringBuilder code = new StringBuilder(text.length());
+        List<String> code = new ArrayList<>();
+        int kept = 0;
         for (int start = 0; start < text.length(); ) {
             int lineFeed = text.indexOf('\n', start);
             int end = lineFeed < 0 ? text.length() : lineFeed;
-            comment.region(commentAtEarliest(text, start, end), end);
-            while (comment.find()) {
-                code.append(text.substring(start, comment.start()));
-                start = comment.end();
+            int earliest = commentAtEarliest(text, start, end);
+            if (earliest < end) {
+                comment.region(earliest, end);
+                while (comment.find()) {
+                    code.add(text.substring(kept, comment.start()));
+                    kept = comment.end();
+                }
             }
-            code.append(text.substring(start, Math.min(end + 1, text.length())));
             start = end + 1;
         }
-        return code.toString();
+        code.add(text.substring(kept));
+        return String.join("", code);
     }
 
     /** A comment has a slash or a star, and follows the last quote of its line. Searching all text would be slow. */
-    private static int commentAtEarliest(Chars text, int start, int end) {
+    private static int commentAtEarliest(String text, int start, int end) {
         boolean hasMark = false;
         int at = end;
         for (; at > start; at--) {
