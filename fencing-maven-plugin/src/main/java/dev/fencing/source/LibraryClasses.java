@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 
 /**
@@ -40,17 +42,25 @@ final class LibraryClasses extends ForwardingJavaFileManager<JavaFileManager> {
     /** A jar, with the names of its class files by folder, or else a folder of classes. */
     private record Library(Path path, Optional<ZipFile> jar, Map<String, List<String>> folders) {}
 
+    private final Map<Path, Optional<Library>> opened = new HashMap<>();
     private final List<Library> libraries = new ArrayList<>();
     private final Map<String, Path> newer = new LinkedHashMap<>();
 
-    LibraryClasses(JavaFileManager platform, Iterable<? extends Path> classPath) {
+    LibraryClasses(StandardJavaFileManager platform, List<Path> entries) {
         super(platform);
-        for (Path path : classPath) {
-            try {
-                libraries.add(Files.isDirectory(path) ? new Library(path, Optional.empty(), Map.of()) : open(path));
-            } catch (IOException ignored) {
-                // Reading the table indexes reports this entry by name.
-            }
+        // javac opens each jar for its manifest. The JDK does not index a jar again while it is open.
+        entries.forEach(each -> opened.computeIfAbsent(each, LibraryClasses::tryToOpen));
+        try {
+            platform.setLocationFromPaths(StandardLocation.CLASS_PATH, entries);
+            platform.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
+            // Otherwise javac searches the class path for its plugins, and starts them.
+            platform.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        // javac has added the jars that the manifests name.
+        for (Path path : platform.getLocationAsPaths(StandardLocation.CLASS_PATH)) {
+            opened.computeIfAbsent(path, LibraryClasses::tryToOpen).ifPresent(libraries::add);
         }
     }
 
@@ -70,9 +80,10 @@ final class LibraryClasses extends ForwardingJavaFileManager<JavaFileManager> {
 
     @Override
     public void close() throws IOException {
-        for (Library library : libraries) {
-            if (library.jar().isPresent()) {
-                library.jar().get().close();
+        for (Optional<Library> library : opened.values()) {
+            Optional<ZipFile> jar = library.flatMap(Library::jar);
+            if (jar.isPresent()) {
+                jar.get().close();
             }
         }
         super.close();
@@ -107,6 +118,15 @@ final class LibraryClasses extends ForwardingJavaFileManager<JavaFileManager> {
     /** Returns the classes of a newer Java that javac has asked for, each with its jar or folder. */
     Map<String, Path> newer() {
         return Map.copyOf(newer);
+    }
+
+    private static Optional<Library> tryToOpen(Path path) {
+        try {
+            return Optional.of(Files.isDirectory(path) ? new Library(path, Optional.empty(), Map.of()) : open(path));
+        } catch (IOException unreadable) {
+            // Reading the table indexes reports this entry by name.
+            return Optional.empty();
+        }
     }
 
     private static Library open(Path path) throws IOException {

@@ -23,7 +23,6 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
-import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /** Reads the types of a project's dependencies with the JDK's compiler. No class is loaded or run. */
@@ -70,15 +69,7 @@ public final class ProjectClassPath implements AutoCloseable {
         }
         StandardJavaFileManager manager =
                 compiler.getStandardFileManager(diagnostic -> {}, Locale.ROOT, StandardCharsets.UTF_8);
-
-        try {
-            manager.setLocationFromPaths(StandardLocation.CLASS_PATH, entries);
-            manager.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        // The manager has added the jars that the manifests name.
-        LibraryClasses classes = new LibraryClasses(manager, manager.getLocationAsPaths(StandardLocation.CLASS_PATH));
+        LibraryClasses classes = new LibraryClasses(manager, entries);
         files = Optional.of(classes);
         Set<String> names = new HashSet<>();
         classes.ofApplication(entries).forEach(each -> scan(each, names));
