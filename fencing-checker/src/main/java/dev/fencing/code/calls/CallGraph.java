@@ -60,7 +60,7 @@ public final class CallGraph {
     }
 
     public static CallGraph of(ProgramIndex module) {
-        return module.shared(CallGraph.class, "", () -> new CallGraph(module));
+        return module.shared(CallGraph.class, CallGraph::new);
     }
 
     public ProgramIndex module() {

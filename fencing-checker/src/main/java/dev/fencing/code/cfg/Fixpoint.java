@@ -23,6 +23,7 @@ public final class Fixpoint<K, V> {
     private final Function<K, Set<V>> equation;
     private final Map<K, Set<V>> solved = new HashMap<>();
     private Function<K, Set<V>> unsolved = this::solve;
+    private boolean isSolving;
 
     /** The equation may call {@link #get}. Its results accumulate on a cycle, where they must be finitely many. */
     public Fixpoint(Function<K, Set<V>> equation) {
@@ -33,6 +34,24 @@ public final class Fixpoint<K, V> {
     public Set<V> get(K key) {
         Set<V> known = solved.get(key);
         return known != null ? known : unsolved.apply(key);
+    }
+
+    /**
+     * Returns a function that remembers what another derives from the solutions. It keeps nothing that an equation has
+     * asked for, because that may rest on an approximation.
+     */
+    public <A, R> Function<A, R> remembering(Function<A, R> derived) {
+        Map<A, R> results = new HashMap<>();
+        return argument -> {
+            R result = results.get(argument);
+            if (result == null) {
+                result = derived.apply(argument);
+                if (!isSolving) {
+                    results.put(argument, result);
+                }
+            }
+            return result;
+        };
     }
 
     private Set<V> solve(K start) {
@@ -70,6 +89,7 @@ public final class Fixpoint<K, V> {
         Map<K, Set<V>> values = new HashMap<>();
         Map<K, Set<K>> readers = new LinkedHashMap<>();
         Set<K> pending = new LinkedHashSet<>(keys);
+        isSolving = true;
         try {
             while (!pending.isEmpty()) {
                 Map<K, Set<V>> changed = new LinkedHashMap<>();
@@ -89,6 +109,7 @@ public final class Fixpoint<K, V> {
                 changed.keySet().forEach(key -> pending.addAll(readers.getOrDefault(key, Set.of())));
             }
         } finally {
+            isSolving = false;
             unsolved = this::solve;
         }
         keys.forEach(readers::remove);

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -42,12 +43,14 @@ public final class EpochFields {
     private final Fixpoint<String, String> answers = new Fixpoint<>(
             key -> Budget.separately(equations.getOrDefault(key, Set::of)).orElse(Set.of()));
 
+    private final Function<String, Boolean> claimFields = answers.remembering(this::declaresClaimField);
+
     private EpochFields(ProgramIndex module) {
         this.module = module;
     }
 
     public static EpochFields of(ProgramIndex module) {
-        return module.shared(EpochFields.class, "", () -> new EpochFields(module));
+        return module.shared(EpochFields.class, EpochFields::new);
     }
 
     /** Whether instances of a type are a claim or hold one. */
@@ -57,6 +60,10 @@ public final class EpochFields {
 
     /** Whether a type declares a field for an epoch or token, as a claimed job does. */
     public boolean hasClaimField(String type) {
+        return claimFields.apply(type);
+    }
+
+    private boolean declaresClaimField(String type) {
         if (module.type(type).isEmpty()
                 && (type.startsWith("java.") || !module.outside().mayHoldEpoch(type))) {
             return false;
@@ -149,6 +156,11 @@ public final class EpochFields {
     Set<String> solve(String question, Supplier<Set<String>> equation) {
         equations.putIfAbsent(question, equation);
         return answers.get(question);
+    }
+
+    /** See {@link Fixpoint#remembering}. */
+    <R> Function<String, R> remembering(Function<String, R> ofType) {
+        return answers.remembering(ofType);
     }
 
     private boolean holds(String question, BooleanSupplier equation) {

@@ -18,6 +18,8 @@ import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +27,24 @@ import java.util.stream.Stream;
  * and those that hold either. Making one is no finding. Its epoch is judged where it is presented.
  */
 public record EpochObjects(ProgramIndex module) {
+
+    /** What each evaluated call asks about the types of its operands. */
+    private record ByType(
+            Function<String, Boolean> carries,
+            Function<String, List<String>> markedFields,
+            Function<String, List<String>> nestedTypes) {}
+
+    private ByType byType() {
+        return module.shared(ByType.class, index -> {
+            EpochFields epochs = EpochFields.of(index);
+            EpochObjects objects = new EpochObjects(index);
+            return new ByType(
+                    epochs.remembering(objects::solveCarries),
+                    epochs.remembering(type -> objects.fieldNames(type, epochs::holdsEpoch)),
+                    epochs.remembering(type ->
+                            objects.fields(type).flatMap(objects::carriedIn).toList()));
+        });
+    }
 
     /** Whether an object of a type, or of one of its type arguments, has an epoch in it. */
     public boolean carries(StaticType type) {
@@ -42,6 +62,10 @@ public record EpochObjects(ProgramIndex module) {
     }
 
     boolean carries(String type) {
+        return byType().carries().apply(type);
+    }
+
+    private boolean solveCarries(String type) {
         if (Containers.isValue(type) || type.startsWith("java.") || type.startsWith("dev.fencing.runtime.")) {
             return false;
         }
@@ -68,14 +92,14 @@ public record EpochObjects(ProgramIndex module) {
 
     /** Returns the names of the fields that hold the epoch itself. */
     public List<String> epochFields(String type) {
-        EpochTypes epochs = EpochTypes.of(module);
-        boolean isRow = isUnmarkedRow(type);
-        return fields(type)
-                .filter(each -> isRow
-                        ? epochs.isEpochColumn(each.field())
-                        : EpochFields.of(module).holdsEpoch(each))
-                .map(each -> each.field().name())
-                .toList();
+        // The row types are not remembered, because a finder can add one.
+        return isUnmarkedRow(type)
+                ? fieldNames(type, each -> EpochTypes.of(module).isEpochColumn(each.field()))
+                : byType().markedFields().apply(type);
+    }
+
+    private List<String> fieldNames(String type, Predicate<KnownField> wanted) {
+        return fields(type).filter(wanted).map(each -> each.field().name()).toList();
     }
 
     /** Returns the types of those fields. */
@@ -139,15 +163,12 @@ public record EpochObjects(ProgramIndex module) {
     }
 
     List<String> nested(String type) {
-        return fields(type)
-                .filter(each -> carriedIn(each).findAny().isPresent())
-                .map(each -> each.field().name())
-                .toList();
+        return fieldNames(type, each -> carriedIn(each).findAny().isPresent());
     }
 
     /** Returns the types with an epoch that the fields of a class hold. */
     Stream<String> nestedTypes(String type) {
-        return fields(type).flatMap(this::carriedIn);
+        return byType().nestedTypes().apply(type).stream();
     }
 
     private Stream<String> carriedIn(KnownField known) {

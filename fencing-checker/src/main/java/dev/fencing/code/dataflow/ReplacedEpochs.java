@@ -85,17 +85,20 @@ final class ReplacedEpochs {
             operands.add(typed.receiver(call));
             operands.addAll(call.arguments());
         }
-        EpochObjects objects = evaluator.objects();
-        List<String> types = operands.stream()
-                .map(typed::type)
-                .flatMap(ReplacedEpochs::names)
-                .filter(objects::carries)
-                .toList();
-        return Worklist.closure(types, objects::nestedTypes);
+        List<String> types = new ArrayList<>();
+        for (Expression operand : operands) {
+            addCarriers(typed.type(operand), types);
+        }
+        return types.isEmpty() ? Set.of() : Worklist.closure(types, evaluator.objects()::nestedTypes);
     }
 
-    private static Stream<String> names(StaticType type) {
-        return Stream.concat(Stream.of(type.name()), type.arguments().stream().flatMap(ReplacedEpochs::names));
+    private void addCarriers(StaticType type, List<String> found) {
+        if (evaluator.objects().carries(type.name())) {
+            found.add(type.name());
+        }
+        for (StaticType argument : type.arguments()) {
+            addCarriers(argument, found);
+        }
     }
 
     private boolean storesClaim(FieldStores.Store store) {

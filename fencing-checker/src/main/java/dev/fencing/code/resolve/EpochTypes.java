@@ -35,6 +35,7 @@ public final class EpochTypes {
     private final List<Member> claimMethods = new ArrayList<>();
     private final Map<Callee, Integer> finders = new HashMap<>();
     private final IdentityHashMap<Field, Boolean> epochColumns = new IdentityHashMap<>();
+    private final Map<String, Boolean> withEpochColumn = new HashMap<>();
     private List<ClaimTable> tables = List.of();
     private boolean hasTickets;
     private Set<String> mapperMethods = Set.of();
@@ -56,7 +57,7 @@ public final class EpochTypes {
     }
 
     public static EpochTypes of(ProgramIndex module) {
-        return module.shared(EpochTypes.class, "", () -> new EpochTypes(module));
+        return module.shared(EpochTypes.class, EpochTypes::new);
     }
 
     /** Sets the declared tables. Call it before any method is evaluated. */
@@ -64,6 +65,7 @@ public final class EpochTypes {
         tables = declarations.claims();
         hasTickets = tables.stream().anyMatch(ClaimTable::hasTicket);
         epochColumns.clear();
+        withEpochColumn.clear();
     }
 
     /** Sets the qualified names of the methods that have a statement in a mapper file. */
@@ -120,10 +122,13 @@ public final class EpochTypes {
     }
 
     public boolean isRow(String type) {
-        return returned.contains(type)
-                && module.withSupertypes(type).stream()
-                        .flatMap(each -> module.signature(each).stream())
-                        .anyMatch(in -> in.type().fields().stream().anyMatch(this::isEpochColumn));
+        return returned.contains(type) && withEpochColumn.computeIfAbsent(type, this::hasEpochColumn);
+    }
+
+    private boolean hasEpochColumn(String type) {
+        return module.withSupertypes(type).stream()
+                .flatMap(each -> module.signature(each).stream())
+                .anyMatch(in -> in.type().fields().stream().anyMatch(this::isEpochColumn));
     }
 
     /** Whether a field is mapped to the epoch column of a claim table, by an annotation or by its name. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -124,11 +125,22 @@ public final class ProgramIndex {
             SqlParser sql,
             ModuleGraph modules,
             Constants constants) {
+        this(files, new NameIndex(List.copyOf(files)), outside, mapped, sql, modules, constants);
+    }
+
+    private ProgramIndex(
+            List<SourceFile> files,
+            NameIndex mentions,
+            ClasspathLookup outside,
+            List<MappedClass> mapped,
+            SqlParser sql,
+            ModuleGraph modules,
+            Constants constants) {
         this.modules = modules;
         this.sql = sql;
         this.constants = constants;
         this.files = List.copyOf(files);
-        this.mentions = new NameIndex(this.files);
+        this.mentions = mentions;
         mapped.forEach(each -> this.mapped.putIfAbsent(each.type(), each));
         this.outside = outside;
         for (SourceFile file : files) {
@@ -145,9 +157,9 @@ public final class ProgramIndex {
                 types.values().stream().filter(this::claimsIn).map(Known::file).toList();
     }
 
-    /** Returns an index of the same files, which shares no result of an analysis with this one. */
+    /** Returns an index of the same files, which shares only the index of their syntax with this one. */
     public ProgramIndex fresh() {
-        return new ProgramIndex(files, outside, List.copyOf(mapped.values()), sql, modules, constants);
+        return new ProgramIndex(files, mentions, outside, List.copyOf(mapped.values()), sql, modules, constants);
     }
 
     /** Returns the entry of a class in a mapping file. */
@@ -422,6 +434,12 @@ public final class ProgramIndex {
             instances.put(key, instance);
         }
         return type.cast(instance);
+    }
+
+    /** The same without a key. Its argument need capture nothing, so that a frequent lookup allocates nothing. */
+    public <T> T shared(Class<T> type, Function<ProgramIndex, T> create) {
+        Object instance = shared.getOrDefault(type, Map.of()).get("");
+        return instance != null ? type.cast(instance) : shared(type, "", () -> create.apply(this));
     }
 
     private @Nullable Known outer(Known inner) {

@@ -74,7 +74,7 @@ public final class Permissions {
     }
 
     public static Permissions of(ProgramIndex module) {
-        return module.shared(Permissions.class, "", () -> new Permissions(module));
+        return module.shared(Permissions.class, Permissions::new);
     }
 
     /** Returns the permissions of a method, or those common to the users of a field. */

@@ -15,11 +15,26 @@ final class FixpointTest {
 
     private Fixpoint<Integer, Integer> values = new Fixpoint<>(Set::of);
     private int evaluations;
+    private Function<Integer, Integer> size = Function.identity();
 
     @Test
     void anEquationMayReadItsOwnKey() {
         values = new Fixpoint<>(key -> Set.of(Math.min(3, values.get(key).size())));
         assertThat(values.get(0)).containsExactly(0, 1, 2, 3);
+    }
+
+    @Test
+    void remembersWhatFollowsFromASolutionButNotFromAnApproximation() {
+        values = new Fixpoint<>(key -> Set.of(Math.min(3, size.apply(key))));
+        size = values.remembering(key -> {
+            evaluations++;
+            return values.get(key).size();
+        });
+        assertThat(size.apply(0)).isEqualTo(4);
+
+        evaluations = 0;
+        assertThat(size.apply(0)).isEqualTo(4);
+        assertThat(evaluations).isZero();
     }
 
     @Test
