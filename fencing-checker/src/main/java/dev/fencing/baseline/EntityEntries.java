@@ -1,12 +1,12 @@
 package dev.fencing.baseline;
 
-import java.util.regex.Pattern;
-import dev.fencing.rule.CallPaths;
 import dev.fencing.baseline.BaselineEntry.Owner;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.EntityOperations;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -76,8 +76,8 @@ final class EntityEntries {
     }
 
     /**
-     * Whether a change is a call of an entry's writer. A method that changes its parameter is reported itself only as long
-     * as no caller is known, and a later release may find one.
+     * Whether a change is a call of an entry's writer. A method that changes its parameter is reported itself only as
+     * long as no caller is known, and a later release may find one.
      */
     static boolean isMadeByWriterOf(BaselineEntry entry, Occurrence write) {
         if (!operation(write).equals(EntityOperations.CHANGE) || write.path().isEmpty()) {
@@ -87,7 +87,9 @@ final class EntityEntries {
         String writer = entry.owner().writer();
         Pattern name = Pattern.compile("\\b" + Pattern.quote(writer.substring(writer.indexOf('.') + 1)) + "\\s*\\(");
         int end = Math.min(call.at().end(), call.text().length());
-        return name.matcher(call.text()).region(Math.min(call.at().start(), end), end).find();
+        return name.matcher(call.text())
+                .region(Math.min(call.at().start(), end), end)
+                .find();
     }
 
     private static String fingerprint(Occurrence write, String operation) {

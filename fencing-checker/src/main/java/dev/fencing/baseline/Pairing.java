@@ -188,7 +188,8 @@ final class Pairing {
     }
 
     /**
-     * Without a job, the owner is the writer. While that exists, it passes its entry only to a method that it calls, or to the call that gives it the entity to change.
+     * Without a job, the owner is the writer. While that exists, it passes its entry only to a method that it calls, or
+     * to the call that gives it the entity to change.
      */
     private boolean mayPass(BaselineEntry entry, Occurrence occurrence) {
         BaselineEntry heir = occurrence.entry();
@@ -198,7 +199,7 @@ final class Pairing {
                         || entry.owner().source().equals(heir.owner().source()));
         return entry.owner().isJob()
                 || isInPlace
- || EntityEntries.isMadeByWriterOf(entry, occurrence)
+                || EntityEntries.isMadeByWriterOf(entry, occurrence)
                 || (!Migrations.runsAgain(entry, heir) && view.mayPassWrite(entry, writer));
     }
 

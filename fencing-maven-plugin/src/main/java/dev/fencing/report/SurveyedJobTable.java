@@ -182,7 +182,12 @@ public record SurveyedJobTable(
             lines.add(
                     "wrap " + Counted.list(wrapped, limit)
                             + " in a @Transactional @ClaimStatement method of a bean, which tests the update count, reads the job again by its key, and returns it");
-            lines.add("call that method outside any transaction, so that the claim commits before the work, and JPA returns no older copy of the job");
+            lines.add(
+                    "call that method outside any transaction, so that the claim commits before the work, and JPA returns no older copy of the job");
+            if (takeover == InferredTable.Takeover.NOT_FOUND) {
+                lines.add(
+                        "a crash then leaves the job held, so leave a claim that shares the transaction of its work as it is, unless you also add a lease and a reaper");
+            }
         }
         if (!hasToken()) {
             lines.add(

@@ -9,6 +9,7 @@ import dev.fencing.code.types.Exceptions;
 import dev.fencing.rule.FixKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The step that is missing from the proof of a write.
@@ -117,7 +118,15 @@ public record Gap(GapKind kind, List<String> details, Optional<Position> exit, O
 
     /** Explains {@link #LOCK_LOST}. Without its catch clause, a loop would abandon the remaining jobs. */
     public static Gap caught(Position clause, boolean isInLoop) {
-        return GapKind.CAUGHT.of(clause.describe(), isInLoop ? "loop" : "try");
+        return caught(clause, isInLoop, List.of());
+    }
+
+    public static Gap caught(Position clause, boolean isInLoop, List<Position> others) {
+        String places = others.stream().map(Position::describe).distinct().collect(Collectors.joining(", "));
+        return GapKind.CAUGHT.of(
+                clause.describe(),
+                isInLoop ? "loop" : "try",
+                others.isEmpty() ? "" : " Do the same at " + places + ".");
     }
 
     public static Gap ended(Position call) {

@@ -90,7 +90,7 @@ public enum GapKind {
             FixKind.OBEY_CHECK),
     CAUGHT(
             "the catch at %s goes on after a database error, which may have released the job's lock",
-            "Move the %2$s with the catch at %1$s outside any transaction. From there, call @Transactional methods of another bean, which lock and test the job before they write."),
+            "Move the %2$s with the catch at %1$s outside any transaction. From there, call @Transactional methods of another bean, which lock and test the job before they write.%3$s"),
     ENDED(
             "the call at %s may end its transaction, and with it the lock of the claim check",
             "Move the code that needs that call out of this transaction. To roll everything back, throw an exception instead."),

@@ -50,8 +50,8 @@ public record LambdaParameters(BodyTypes types) {
     }
 
     /**
-     * Returns the type of the elements if a closure is put into a collection, as in {@code Map.of(key, each -> …)}. It is
-     * no callback of that call, so the collection's contents say nothing about its parameters.
+     * Returns the type of the elements if a closure is put into a collection, as in {@code Map.of(key, each -> …)}. It
+     * is no callback of that call, so the collection's contents say nothing about its parameters.
      */
     private Optional<StaticType> asElement(Expression closure) {
         return types.syntax()
@@ -59,7 +59,8 @@ public record LambdaParameters(BodyTypes types) {
                 .filter(call -> Containers.takesElement(call.name())
                         && !call.name().equals(BodySyntax.CONSTRUCTOR)
                         && Containers.isSynchronous(types.callees().receiverType(call)))
-                .map(call -> types.isStatic(call) ? target(call) : types.callees().calledOn(call))
+                .map(call ->
+                        types.isStatic(call) ? target(call) : types.callees().calledOn(call))
                 .map(StaticType::element);
     }
 
@@ -117,8 +118,11 @@ public record LambdaParameters(BodyTypes types) {
                     : StaticType.FOREIGN;
         }
         Optional<StaticType> listed = passed(operations, index)
-                .or(() -> types.classes(call.arguments()).stream().skip(index).findFirst().map(StaticType::guess));
- if (listed.isPresent() || Callbacks.flow(call.name()) == Callbacks.Flow.STORE) {
+                .or(() -> types.classes(call.arguments()).stream()
+                        .skip(index)
+                        .findFirst()
+                        .map(StaticType::guess));
+        if (listed.isPresent() || Callbacks.flow(call.name()) == Callbacks.Flow.STORE) {
             return listed.orElse(StaticType.ANY);
         } else if (types.isStatic(call)
                 && (Containers.isContainer(types.callees().receiverType(call))

@@ -89,11 +89,16 @@ record RejectedJobWrite(
     }
 
     private Advice allowance() {
-        return origin instanceof SqlOrigin.Code
-                ? ClaimMessages.allowance(protocol.table(), declared.wording())
-                : Advice.of("add this comment "
-                        + AllowanceSyntax.withPosition(
-                                origin.commentStyle(), protocol.table().name()));
+        if (origin instanceof SqlOrigin.Code) {
+            return ClaimMessages.allowance(protocol.table(), declared.wording());
+        }
+        Advice comment = Advice.of("add this comment "
+                + AllowanceSyntax.withPosition(
+                        origin.commentStyle(), protocol.table().name()));
+        return origin instanceof SqlOrigin.Migration
+                ? comment.append(
+                        "\nIf a database has applied this migration, use the baseline instead, because a comment can change its checksum.")
+                : comment;
     }
 
     Diagnostic ofClaim(Reason reason) {

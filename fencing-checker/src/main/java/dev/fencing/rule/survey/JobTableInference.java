@@ -149,11 +149,13 @@ public final class JobTableInference {
     }
 
     /** Says why a setting may be wrong: the statements do not show it, or another reading has as much evidence. */
-    private Map<String, String> doubts(List<String> key, String lease, boolean isHeartbeat, List<ClaimCandidate> readings) {
+    private Map<String, String> doubts(
+            List<String> key, String lease, boolean isHeartbeat, List<ClaimCandidate> readings) {
         Map<String, String> doubts = new HashMap<>();
         for (String column : key) {
             // An entity's own statements use its key.
-            if (table.all().stream().noneMatch(each -> each.isOfEntity() || each.tested().anyMatch(column::equals))) {
+            if (table.all().stream()
+                    .noneMatch(each -> each.isOfEntity() || each.tested().anyMatch(column::equals))) {
                 doubts.put("keyColumns", "no statement is seen to select a job by " + column);
             }
         }

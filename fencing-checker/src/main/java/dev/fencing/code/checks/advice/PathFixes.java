@@ -117,7 +117,8 @@ public final class PathFixes {
                 .collect(Collectors.toSet());
         // A callback that may also run in place has a second route, from the method around it.
         List<String> methods = others.stream()
-                .filter(each -> isCallback(each) || !withCallback.contains(each.first().member()))
+                .filter(each ->
+                        isCallback(each) || !withCallback.contains(each.first().member()))
                 .map(this::beginning)
                 .distinct()
                 .toList();

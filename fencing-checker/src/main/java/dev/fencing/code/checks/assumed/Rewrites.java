@@ -1,7 +1,5 @@
 package dev.fencing.code.checks.assumed;
 
-import java.util.Collections;
-import java.util.List;
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
@@ -13,6 +11,8 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -136,7 +136,9 @@ public final class Trial {
                 return new Explained(
                         finding.saying(
                                 "A step is missing in " + place + ": " + other.message(),
-                                other.remedy().orElse("") + own.map(fix -> "\nThe code shown here needs a change too. " + fix).orElse("")),
+                                other.remedy().orElse("")
+                                        + own.map(fix -> "\nThe code shown here needs a change too. " + fix)
+                                                .orElse("")),
                         List.of());
             }
         }
@@ -153,10 +155,7 @@ public final class Trial {
                         .thenComparing(Offer::fact))
                 .toList();
         return new Explained(
-                rewrite
-                        .map(fix -> finding.saying(finding.message(), fix))
-                        .orElse(finding),
-                offers);
+                rewrite.map(fix -> finding.saying(finding.message(), fix)).orElse(finding), offers);
     }
 
     /**

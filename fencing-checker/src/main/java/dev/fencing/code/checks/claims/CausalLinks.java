@@ -108,7 +108,8 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                 .findFirst()
                 .or(() -> Optional.of(member).filter(facts::mayBeInTransaction));
         // Such a transaction has every statement of the worker, also those that have nothing to do with this write.
-        if (finding.fixKind() == FixKind.ADD_CHECK && inTransaction.filter(facts::beginsAroundClaim).isPresent()) {
+        if (finding.fixKind() == FixKind.ADD_CHECK
+                && inTransaction.filter(facts::beginsAroundClaim).isPresent()) {
             return own;
         }
         // Outside a transaction, a comparison alone would not help. But if there is one, the transaction is what is

@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.paths;
 
-import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathFixes;
 import dev.fencing.code.checks.advice.PathMessages;
@@ -10,6 +9,7 @@ import dev.fencing.code.checks.entities.OrmRules.Fault;
 import dev.fencing.code.checks.entities.OrmWrites;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.goals.CheckedWrites;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Contexts;

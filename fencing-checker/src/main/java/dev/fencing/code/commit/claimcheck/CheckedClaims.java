@@ -1,6 +1,5 @@
 package dev.fencing.code.commit.claimcheck;
 
-import dev.fencing.code.resolve.Member;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.program.AssumedSql;
@@ -13,6 +12,7 @@ import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.ClaimTable;
 import java.util.HashSet;
@@ -156,7 +156,9 @@ public record CheckedClaims(
     }
 
     private static boolean isOfOtherCollection(Tracked value) {
-        return value.epoch() && value.claim().isPresent() && value.identity().flatMap(Identity::collection).isPresent();
+        return value.epoch()
+                && value.claim().isPresent()
+                && value.identity().flatMap(Identity::collection).isPresent();
     }
 
     private static boolean isEpochOfOneClaim(Tracked value) {

@@ -53,7 +53,9 @@ record TransactionEnds(Interpreter run) {
                 && !transaction.held().isEmpty()) {
             return Gap.NOT_WON;
         }
-        if (!transaction.held().isEmpty()) {
+        // A check after a failure is of the right job, but comes too late for a write that has lost its lock.
+        boolean hasLostLock = write.needsLock() && transaction.failed();
+        if (!transaction.held().isEmpty() && !hasLostLock) {
             return Gap.OTHER_JOB;
         }
         return write.needsLock() ? Gap.LOCK_LOST : transaction.failed() ? otherwise.afterFailure() : otherwise;

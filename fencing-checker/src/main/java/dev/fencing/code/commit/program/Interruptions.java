@@ -36,12 +36,20 @@ public record Interruptions(TransactionModel model) {
         if (gap.equals(Gap.LOCK_LOST)) {
             return around(write)
                     .or(() -> handlers(member).findFirst())
-                    .map(each -> Gap.caught(each.at(), each.isInLoop()))
+                    .map(each -> Gap.caught(each.at(), each.isInLoop(), others(each, member)))
                     .orElse(gap);
         }
         return gap.equals(Gap.NO_TRANSACTION)
                 ? manualEnd(member).map(Gap::ended).orElse(gap)
                 : gap;
+    }
+
+    /** Each of these would be the next error. */
+    private List<Position> others(Handler first, Member member) {
+        return handlers(member)
+                .filter(each -> !each.equals(first))
+                .map(Handler::at)
+                .toList();
     }
 
     /** Returns a handler whose try statement contains {@code code}, or a call that leads to it. */
