@@ -159,6 +159,8 @@ public record SurveyedJobTable(
         if (takeover == InferredTable.Takeover.NOT_FOUND) {
             lines.add(
                     "No statement was found that takes a held job over by its age. You need the rest only if something does.");
+            lines.add(
+                    "If the claim shares the transaction of its work, a crash frees the job. Separate them only together with a lease and a reaper.");
         } else if (!hasToken()) {
             lines.add("It has no epoch or ticket, so nothing tells one claim of a job from the next.");
         }
@@ -184,10 +186,6 @@ public record SurveyedJobTable(
                             + " in a @Transactional @ClaimStatement method of a bean, which tests the update count, reads the job again by its key, and returns it");
             lines.add(
                     "call that method outside any transaction, so that the claim commits before the work, and JPA returns no older copy of the job");
-            if (takeover == InferredTable.Takeover.NOT_FOUND) {
-                lines.add(
-                        "a crash then leaves the job held, so leave a claim that shares the transaction of its work as it is, unless you also add a lease and a reaper");
-            }
         }
         if (!hasToken()) {
             lines.add(

@@ -36,7 +36,7 @@ public enum GapKind {
             "Give its transaction the propagation REQUIRES_NEW."),
     LOCK_LOST(
             "an earlier failure, commit or savepoint may have released the lock of the claim check",
-            "Check the claim again directly before this write."),
+            "Check the claim again directly before this write. If a later failure does not roll it back, as with noRollbackFor, give the check and the write a short transaction of their own."),
     CALLBACK(
             "it is in a callback, listener or task that is not known to run inside the transaction",
             "Begin a transaction in the callback, and check the claim there."),
@@ -75,8 +75,8 @@ public enum GapKind {
             "Bind the epoch or ticket that the @ClaimStatement method has returned for this job.", FixKind.TAKE_EPOCH),
     REGROUPED(
             "the claim check in %s takes its job from a collection that is not known to be the claim's result",
-            "Let the claim return a record for each job, with its key and its @FencingEpoch. Loop over that result, and do the work, the check and the writes for one record at a time."
-                    + "\nIf the work needs the whole batch, keep the check, and put @UnfencedWriteAllowed(tables = \"…\", reason = \"…\") on a method that has only this write. Nothing proves it then, so add a takeover test that fails without the check.",
+            "Let the claim return records with @FencingEpoch. Loop over that result, and work, check and write for one job at a time."
+                    + "\nIf the work needs batches, verify that each job is checked. Then give only this write @UnfencedWriteAllowed(tables = \"…\", reason = \"…\"), and add a takeover test.",
             FixKind.TAKE_EPOCH),
     OTHER_KEY(
             "the claim check in %s is not known to take its key and its epoch from the same claim",
@@ -90,7 +90,7 @@ public enum GapKind {
             FixKind.OBEY_CHECK),
     CAUGHT(
             "the catch at %s goes on after a database error, which may have released the job's lock",
-            "Move the %2$s with the catch at %1$s outside any transaction. From there, call @Transactional methods of another bean, which lock and test the job before they write.%3$s"),
+            "Move the %2$s with the catch at %1$s outside any transaction. From there, call @Transactional methods of another bean, which lock and test the job before they write. A write that must outlast a failure needs its own method.%3$s"),
     ENDED(
             "the call at %s may end its transaction, and with it the lock of the claim check",
             "Move the code that needs that call out of this transaction. To roll everything back, throw an exception instead."),

@@ -154,7 +154,7 @@ public final class PathFixes {
                 .map(PathMessages::name)
                 .toList();
         if (callees.isEmpty()) {
-            return "a method of another bean, to which you move the callback's work";
+            return "a bean's method that the callback calls";
         }
         List<String> names = callees.stream().distinct().toList();
         return (names.size() < callees.size() ? "each overload of " : "") + listed(names);

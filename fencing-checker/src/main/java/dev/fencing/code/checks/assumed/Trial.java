@@ -137,7 +137,7 @@ public final class Trial {
                         finding.saying(
                                 "A step is missing in " + place + ": " + other.message(),
                                 other.remedy().orElse("")
-                                        + own.map(fix -> "\nThe code shown here needs a change too. " + fix)
+                                        + own.map(fix -> "\nChange this code too.  " + fix)
                                                 .orElse("")),
                         List.of());
             }
