@@ -107,7 +107,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                 .filter(facts::begins)
                 .findFirst()
                 .or(() -> Optional.of(member).filter(facts::mayBeInTransaction));
-        // Such a transaction has every statement of the worker, also those that have nothing to do with this write.
+        // A transaction around the claim has all statements of the worker, even those unrelated to this write.
         if (finding.fixKind() == FixKind.ADD_CHECK
                 && inTransaction.filter(facts::beginsAroundClaim).isPresent()) {
             return own;

@@ -44,7 +44,7 @@ public record Interruptions(TransactionModel model) {
                 : gap;
     }
 
-    /** Each of these would be the next error. */
+    /** Returns the other catch clauses of the transaction, each of which may be the next error. */
     private List<Position> others(Handler first, Member member) {
         return handlers(member)
                 .filter(each -> !each.equals(first))
