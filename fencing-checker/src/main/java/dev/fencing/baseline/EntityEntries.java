@@ -1,12 +1,10 @@
 package dev.fencing.baseline;
 
 import dev.fencing.baseline.BaselineEntry.Owner;
-import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.EntityOperations;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -80,16 +78,8 @@ final class EntityEntries {
      * long as no caller is known, and a later release may find one.
      */
     static boolean isMadeByWriterOf(BaselineEntry entry, Occurrence write) {
-        if (!operation(write).equals(EntityOperations.CHANGE) || write.path().isEmpty()) {
-            return false;
-        }
-        CallPaths.Place call = write.path().get().write().write();
-        String writer = entry.owner().writer();
-        Pattern name = Pattern.compile("\\b" + Pattern.quote(writer.substring(writer.indexOf('.') + 1)) + "\\s*\\(");
-        int end = Math.min(call.at().end(), call.text().length());
-        return name.matcher(call.text())
-                .region(Math.min(call.at().start(), end), end)
-                .find();
+        return operation(write).equals(EntityOperations.CHANGE)
+                && write.code().orElseThrow().callees().contains(entry.owner().writer());
     }
 
     private static String fingerprint(Occurrence write, String operation) {

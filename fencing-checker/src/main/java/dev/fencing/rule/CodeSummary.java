@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param jobs the paths from the jobs that run the code, for a finding that is the same whoever runs it
  * @param calledJobs the files of the jobs that it calls, whose modules a finding about that call concerns too
  * @param epochOrigin a text that the findings about one epoch share within their file; empty for other findings
+ * @param callees for a call that changes an entity, the methods that it resolves to, named like {@code member}
  */
 public record CodeSummary(
         String member,
@@ -24,7 +25,8 @@ public record CodeSummary(
         String operation,
         Optional<List<CallPaths.Entry>> jobs,
         List<String> calledJobs,
-        String epochOrigin) {
+        String epochOrigin,
+        List<String> callees) {
 
     public CodeSummary(
             String member,
@@ -37,6 +39,18 @@ public record CodeSummary(
         this(member, hash, sql, opaque, operation, jobs, calledJobs, "");
     }
 
+    public CodeSummary(
+            String member,
+            String hash,
+            String sql,
+            boolean opaque,
+            String operation,
+            Optional<List<CallPaths.Entry>> jobs,
+            List<String> calledJobs,
+            String epochOrigin) {
+        this(member, hash, sql, opaque, operation, jobs, calledJobs, epochOrigin, List.of());
+    }
+
     public CodeSummary(String member, String hash, String sql, boolean opaque) {
         this(member, hash, sql, opaque, "", Optional.empty(), List.of());
     }
@@ -47,18 +61,23 @@ public record CodeSummary(
     }
 
     public CodeSummary as(String entityOperation) {
-        return new CodeSummary(member, hash, sql, opaque, entityOperation, jobs, calledJobs, epochOrigin);
+        return new CodeSummary(member, hash, sql, opaque, entityOperation, jobs, calledJobs, epochOrigin, callees);
     }
 
     public CodeSummary runBy(List<CallPaths.Entry> paths) {
-        return new CodeSummary(member, hash, sql, opaque, operation, Optional.of(paths), calledJobs, epochOrigin);
+        return new CodeSummary(
+                member, hash, sql, opaque, operation, Optional.of(paths), calledJobs, epochOrigin, callees);
     }
 
     public CodeSummary calling(List<String> jobFiles) {
-        return new CodeSummary(member, hash, sql, opaque, operation, jobs, jobFiles, epochOrigin);
+        return new CodeSummary(member, hash, sql, opaque, operation, jobs, jobFiles, epochOrigin, callees);
     }
 
     public CodeSummary ofEpoch(String origin) {
-        return new CodeSummary(member, hash, sql, opaque, operation, jobs, calledJobs, origin);
+        return new CodeSummary(member, hash, sql, opaque, operation, jobs, calledJobs, origin, callees);
+    }
+
+    public CodeSummary madeBy(List<String> methods) {
+        return new CodeSummary(member, hash, sql, opaque, operation, jobs, calledJobs, epochOrigin, methods);
     }
 }

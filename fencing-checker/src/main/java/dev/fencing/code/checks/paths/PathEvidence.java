@@ -87,9 +87,15 @@ final class PathEvidence {
                             .toList())
                     .map(calls -> summaries.of(step.member(), write, calls));
         } else if (isDirtyCheck(write)) {
+            List<String> callees = write.at() instanceof Expression.Call call
+                    ? graph.body(step.member()).targets(call).stream()
+                            .map(CodeSummaries::name)
+                            .toList()
+                    : List.of();
             // Each attribute counts on its own, so that setters can be gathered in a helper.
             all = write.statements().stream()
-                    .map(each -> summaries.of(step.member(), write.running(List.of(each)), List.of()));
+                    .map(each -> summaries.of(step.member(), write.running(List.of(each)), List.of()))
+                    .map(each -> each.madeBy(callees));
         } else {
             all = Stream.of(writes.computeIfAbsent(step.key(), key -> summaries.of(step.member(), write, List.of())));
         }
