@@ -18,6 +18,11 @@ public final class Chars implements CharSequence {
     /** A slice shorter than this is copied, because the copy takes less memory than a view of the buffer. */
     private static final int SHORTEST_VIEW = 256;
 
+    /** A search copies blocks of growing size, because most searches end after a few characters. */
+    private static final int FIRST_BLOCK = 16;
+
+    private static final int LONGEST_BLOCK = 4096;
+
     private final @Nullable String string;
     private final List<Piece> pieces;
     private final int length;
@@ -134,15 +139,7 @@ public final class Chars implements CharSequence {
     }
 
     public int indexOf(char wanted, int from) {
-        if (string != null) {
-            return string.indexOf(wanted, from);
-        }
-        for (int i = Math.max(0, from); i < length; i++) {
-            if (charAt(i) == wanted) {
-                return i;
-            }
-        }
-        return -1;
+        return string != null ? string.indexOf(wanted, from) : indexOf(String.valueOf(wanted), from);
     }
 
     /** Returns the first position of a non-empty string at or after {@code from}, or -1. */
@@ -150,11 +147,22 @@ public final class Chars implements CharSequence {
         if (string != null) {
             return string.indexOf(wanted, from);
         }
-        int at = indexOf(wanted.charAt(0), from);
-        while (at >= 0 && !startsWith(wanted, at)) {
-            at = indexOf(wanted.charAt(0), at + 1);
+        char first = wanted.charAt(0);
+        char[] block = new char[FIRST_BLOCK];
+        for (int at = Math.max(0, from); at < length; ) {
+            int count = Math.min(block.length, length - at);
+            copy(at, at + count, block);
+            for (int i = 0; i < count; i++) {
+                if (block[i] == first && startsWith(wanted, at + i)) {
+                    return at + i;
+                }
+            }
+            at += count;
+            if (block.length < LONGEST_BLOCK) {
+                block = new char[2 * block.length];
+            }
         }
-        return at;
+        return -1;
     }
 
     public int lastIndexOf(char wanted, int from) {

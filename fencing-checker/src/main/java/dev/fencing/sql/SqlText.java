@@ -90,16 +90,14 @@ public final class SqlText {
         if (starts.length == 0) {
             return 0;
         }
-        int found = Arrays.binarySearch(starts, offset);
-        int segment = found >= 0 ? found : Math.max(0, -found - 2);
+        int segment = segmentAt(offset);
         return linear[segment] ? sources[segment] + (offset - starts[segment]) : sources[segment];
     }
 
     /** Returns whether the characters of the range appear in the source file unchanged and in one piece. */
     public boolean isVerbatim(int from, int to) {
         for (int at = from; at < to; at++) {
-            int found = Arrays.binarySearch(starts, at);
-            int segment = found >= 0 ? found : Math.max(0, -found - 2);
+            int segment = segmentAt(at);
             if (starts.length == 0 || !linear[segment] || sourceOffset(at) != sourceOffset(from) + (at - from)) {
                 return false;
             }
@@ -119,17 +117,12 @@ public final class SqlText {
 
     /** Returns a range of the text, keeping its source positions. */
     public SqlText slice(int from, int to) {
-        Builder slice = new Builder();
-        int at = from;
-        int found = Arrays.binarySearch(starts, from);
-        int segment = found >= 0 ? found : Math.max(0, -found - 2);
-        while (at < to) {
-            int end = segment + 1 < starts.length ? Math.min(to, starts[segment + 1]) : to;
-            slice.add(text.subSequence(at, end), sourceOffset(at), linear[segment]);
-            at = end;
-            segment++;
-        }
-        return slice.build();
+        return new Builder().addRange(this, from, to).build();
+    }
+
+    private int segmentAt(int offset) {
+        int found = Arrays.binarySearch(starts, offset);
+        return found >= 0 ? found : Math.max(0, -found - 2);
     }
 
     /** Replaces each match of the pattern. The new text gets the source position of the match. */
@@ -210,11 +203,7 @@ public final class SqlText {
 
         /** Appends SQL text, keeping its source positions. */
         public Builder append(SqlText other) {
-            for (int i = 0; i < other.starts.length; i++) {
-                int end = i + 1 < other.starts.length ? other.starts[i + 1] : other.text.length();
-                add(other.text.subSequence(other.starts[i], end), other.sources[i], other.linear[i]);
-            }
-            return this;
+            return addRange(other, 0, other.length());
         }
 
         public int length() {
@@ -222,25 +211,42 @@ public final class SqlText {
         }
 
         private Builder add(CharSequence piece, int source, boolean isLinear) {
-            if (piece.isEmpty()) {
+            if (!piece.isEmpty()) {
+                beginSegment(text.length(), source, isLinear);
+                text.append(Chars.of(piece));
+            }
+            return this;
+        }
+
+        private Builder addRange(SqlText other, int from, int to) {
+            if (from >= to) {
                 return this;
             }
+            Chars range = other.text.subSequence(from, to);
+            int first = other.segmentAt(from);
+            beginSegment(text.length(), other.sourceOffset(from), other.linear[first]);
+            for (int i = first + 1; i < other.starts.length && other.starts[i] < to; i++) {
+                beginSegment(text.length() + (other.starts[i] - from), other.sources[i], other.linear[i]);
+            }
+            text.append(range);
+            return this;
+        }
+
+        /** Adds no segment if the last one continues at that source position. */
+        private void beginSegment(int start, int source, boolean isLinear) {
             int last = segments - 1;
-            if (isLinear && last >= 0 && linear[last] && sources[last] + text.length() - starts[last] == source) {
-                text.append(Chars.of(piece));
-                return this;
+            if (isLinear && last >= 0 && linear[last] && sources[last] + start - starts[last] == source) {
+                return;
             }
             if (segments == starts.length) {
                 starts = Arrays.copyOf(starts, segments * 2);
                 sources = Arrays.copyOf(sources, segments * 2);
                 linear = Arrays.copyOf(linear, segments * 2);
             }
-            starts[segments] = text.length();
+            starts[segments] = start;
             sources[segments] = source;
             linear[segments] = isLinear;
             segments++;
-            text.append(Chars.of(piece));
-            return this;
         }
 
         public SqlText build() {

@@ -27,6 +27,9 @@ public record StatementDigest(
 
     private static final int LONGEST_TEXT = 200;
 
+    /** A digest takes an array much faster than single bytes, but one token of a dump can be very long. */
+    private static final int CHARS_PER_BLOCK = 512;
+
     public StatementDigest {
         holes = List.copyOf(holes);
     }
@@ -105,17 +108,21 @@ public record StatementDigest(
     }
 
     private static void update(MessageDigest digest, CharSequence text, int from, int to) {
-        for (int i = from; i < to; i++) {
-            char c = text.charAt(i);
+        byte[] block = new byte[2 * Math.min(to - from + 1, CHARS_PER_BLOCK)];
+        int used = 0;
+        for (int i = from; i <= to; i++) {
+            // U+FFFF is not a character, so it can separate tokens.
+            char c = i < to ? text.charAt(i) : Character.MAX_VALUE;
             // Line endings depend on the checkout, so they must not affect the digest.
             if (c != '\r') {
-                digest.update((byte) (c >> 8));
-                digest.update((byte) c);
+                block[used++] = (byte) (c >> 8);
+                block[used++] = (byte) c;
+            }
+            if (used == block.length || i == to) {
+                digest.update(block, 0, used);
+                used = 0;
             }
         }
-        // U+FFFF is not a character, so it can separate tokens.
-        digest.update((byte) 0xff);
-        digest.update((byte) 0xff);
     }
 
     private static String hex(MessageDigest digest) {

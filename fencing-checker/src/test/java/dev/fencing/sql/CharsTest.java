@@ -10,6 +10,19 @@ import org.junit.jupiter.api.Test;
 final class CharsTest {
 
     @Test
+    void aSearchFindsAWordAtEveryDistance() {
+        String text = "a".repeat(13_000) + "ab";
+        Chars chars = Chars.of(CharBuffer.wrap(text.toCharArray()));
+        for (int from = -1; from <= text.length() + 1; from++) {
+            assertThat(chars.indexOf('b', from)).isEqualTo(text.indexOf('b', from));
+            if (from > 12_800) {
+                assertThat(chars.indexOf("aab", from)).isEqualTo(text.indexOf("aab", from));
+                assertThat(chars.indexOf("ba", from)).isEqualTo(-1);
+            }
+        }
+    }
+
+    @Test
     void slicesAndConcatenationsOfBuffersBehaveLikeStrings() {
         Random random = new Random(1);
         String expected = random.ints(5_000, 0, 6)

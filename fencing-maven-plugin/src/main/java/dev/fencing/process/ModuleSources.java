@@ -36,8 +36,8 @@ public record ModuleSources(List<Path> roots, Path buildFolder, String encoding)
 
         JavaFile read() {
             try {
-                return new JavaFile(
-                        path.toString(), new String(Files.readAllBytes(path), encoding).replaceFirst("^\uFEFF", ""));
+                String text = new String(Files.readAllBytes(path), encoding);
+                return new JavaFile(path.toString(), text.startsWith("\uFEFF") ? text.substring(1) : text);
             } catch (IOException e) {
                 throw unreadable(path, e);
             }

@@ -1,0 +1,45 @@
+package dev.fencing.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.CharBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class SqlTextTest {
+
+    @Test
+    void eachCharacterKeepsItsSourceInSlicesAndConcatenations() {
+        Random random = new Random(1);
+        String expected = "0123456789".repeat(60);
+        SqlText text = SqlText.of(Chars.of(CharBuffer.wrap(expected)));
+        List<Integer> sources =
+                new ArrayList<>(IntStream.range(0, text.length()).boxed().toList());
+        for (int round = 0; round < 200; round++) {
+            int at = random.nextInt(text.length() + 1);
+            SqlText head = text.slice(0, at);
+            SqlText tail = text.slice(at, text.length());
+            assertThat(SqlText.concat(head, tail).isVerbatim(at / 2, at)).isEqualTo(text.isVerbatim(at / 2, at));
+
+            text = SqlText.builder()
+                    .append(tail)
+                    .append(head)
+                    .appendAt("xy", round)
+                    .build();
+            expected = expected.substring(at) + expected.substring(0, at) + "xy";
+            Collections.rotate(sources, -at);
+            sources.addAll(List.of(round, round));
+
+            assertThat(text.text()).isEqualTo(expected);
+            assertThat(IntStream.range(0, text.length())
+                            .map(text::sourceOffset)
+                            .boxed()
+                            .toList())
+                    .isEqualTo(sources);
+        }
+    }
+}
