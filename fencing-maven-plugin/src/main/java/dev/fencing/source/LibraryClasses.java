@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,20 +132,12 @@ final class LibraryClasses extends ForwardingJavaFileManager<JavaFileManager> {
     private static Library open(Path path) throws IOException {
         ZipFile jar = new ZipFile(path.toFile());
         Map<String, List<String>> folders = new LinkedHashMap<>();
-        String folder = "";
-        List<String> names = new ArrayList<>();
-        for (ZipEntry entry : Collections.list(jar.entries())) {
-            String name = entry.getName();
-            if (name.endsWith(SUFFIX)) {
-                // The classes of a folder usually follow each other, which saves most lookups.
-                int end = name.lastIndexOf('/') + 1;
-                if (names.isEmpty() || end != folder.length() || !name.startsWith(folder)) {
-                    folder = name.substring(0, end);
-                    names = folders.computeIfAbsent(folder, key -> new ArrayList<>());
-                }
-                names.add(name);
-            }
-        }
+        jar.stream()
+                .map(ZipEntry::getName)
+                .filter(name -> name.endsWith(SUFFIX))
+                .forEach(name -> folders.computeIfAbsent(
+                                name.substring(0, name.lastIndexOf('/') + 1), key -> new ArrayList<>())
+                        .add(name));
         return new Library(path, Optional.of(jar), folders);
     }
 
