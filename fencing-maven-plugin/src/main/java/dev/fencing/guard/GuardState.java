@@ -4,6 +4,7 @@ import dev.fencing.guard.ScriptedGuard.Cause;
 import dev.fencing.schema.Definition;
 import dev.fencing.schema.SchemaChange;
 import dev.fencing.schema.SchemaChanges;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
@@ -75,7 +76,11 @@ public final class GuardState {
 
     /** Whether a script may create, change or drop a guard, or switch its mode. */
     public static boolean mentionsGuard(SqlSource script) {
-        return script.text().chars().indexOf(GuardName.PREFIX, 0) >= 0;
+        return mentionsGuard(script.text().chars());
+    }
+
+    public static boolean mentionsGuard(Chars text) {
+        return text.indexOf(GuardName.PREFIX, 0) >= 0;
     }
 
     /** Returns every guard that the scripts created, including those that a later statement dropped. */
@@ -216,6 +221,7 @@ public final class GuardState {
                     text,
                     definition.calls(),
                     drop(definition, written),
+                    cause.apply("creates"),
                     Optional.of(cause.apply("changes the definition of")).filter(any -> replaces),
                     Optional.empty(),
                     Optional.empty()));

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param definition its {@code CREATE TRIGGER}, in lower case and without whitespace or quotes, for comparison
  * @param function the function that it calls, on PostgreSQL
  * @param drop a statement that drops it, without a delimiter
+ * @param createdBy its {@code CREATE TRIGGER}
  * @param replacedBy the statement that created it, if it took the place of an earlier guard
  * @param lostBy the statement that dropped it or its function, or that dropped or renamed its table
  * @param disabledBy the statement that disabled it
@@ -24,12 +25,13 @@ public record ScriptedGuard(
         String definition,
         Optional<TableName> function,
         String drop,
+        Cause createdBy,
         Optional<Cause> replacedBy,
         Optional<Cause> lostBy,
         Optional<Cause> disabledBy) {
 
     /**
-     * A statement that drops, disables or changes a guard.
+     * A statement that creates, drops, disables or changes a guard.
      *
      * @param action what it does to the guard, worded for a message, such as "drops the function of"
      */
@@ -38,6 +40,15 @@ public record ScriptedGuard(
     /** Whether the trigger exists, enabled or not. */
     public boolean exists() {
         return lostBy.isEmpty();
+    }
+
+    /** Whether it was generated for the fence that a table does not have. Its error message shows that. */
+    public boolean isOfOtherFence(GuardedTable declared) {
+        return declared.isFenced()
+                && definition.contains(
+                        declared.order() == GuardedTable.Order.TRANSACTION
+                                ? "fencedout:anupdateof"
+                                : "fencedout:awriteto");
     }
 
     /** Whether another guard has the same name and table, whatever its definition. */
@@ -57,13 +68,15 @@ public record ScriptedGuard(
                 definition,
                 function,
                 drop,
+                createdBy,
                 replacedBy,
                 lostBy.or(() -> Optional.of(cause)),
                 disabledBy);
     }
 
     ScriptedGuard disabled(Optional<Cause> cause) {
-        return new ScriptedGuard(table, qualifier, name, definition, function, drop, replacedBy, lostBy, cause);
+        return new ScriptedGuard(
+                table, qualifier, name, definition, function, drop, createdBy, replacedBy, lostBy, cause);
     }
 
     ScriptedGuard movedTo(TableName other) {
@@ -74,6 +87,7 @@ public record ScriptedGuard(
                                 .map(schema -> PostgreSqlGuards.quoted(schema) + ".")
                                 .orElse("")
                         + PostgreSqlGuards.quoted(other.name());
-        return new ScriptedGuard(other, qualifier, name, definition, function, moved, replacedBy, lostBy, disabledBy);
+        return new ScriptedGuard(
+                other, qualifier, name, definition, function, moved, createdBy, replacedBy, lostBy, disabledBy);
     }
 }

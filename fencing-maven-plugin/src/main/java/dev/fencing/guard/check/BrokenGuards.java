@@ -61,7 +61,8 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
                         .toList());
                 for (GuardedTable table : GuardedTable.of(declarations)) {
                     if (!state.isRemoved(table.name())) {
-                        findings.addAll(check(table, state));
+                        ofOtherFence(table, state)
+                                .ifPresentOrElse(findings::add, () -> findings.addAll(check(table, state)));
                     }
                     if (state.mode(table.name()).equals(Optional.of(GuardMode.OBSERVE))) {
                         observed.add(table.name().toString());
@@ -69,16 +70,17 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
                 }
             }
         }
-        observed.addAll(observedByScripts(inputs, declarations));
+        List<GuardState> scripts = inputs.scripts().stream()
+                .map(script -> GuardState.after(List.of(script)))
+                .toList();
+        observed.addAll(observedByScripts(scripts, declarations));
+        GuardedTable.of(declarations).forEach(table -> findings.addAll(ofOtherFenceInScripts(table, scripts)));
         return new BrokenGuards(
                 new CheckResult(List.copyOf(findings), List.of()), new GuardStatus(List.copyOf(observed), List.of()));
     }
 
     /** Plain scripts have no order, so a table counts as observed until one of them enforces its guards. */
-    private static List<String> observedByScripts(Inputs inputs, Declarations declarations) {
-        List<GuardState> states = inputs.scripts().stream()
-                .map(script -> GuardState.after(List.of(script)))
-                .toList();
+    private static List<String> observedByScripts(List<GuardState> states, Declarations declarations) {
         return GuardedTable.of(declarations).stream()
                 .map(GuardedTable::name)
                 .filter(table -> states.stream()
@@ -87,6 +89,31 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
                         .equals(Set.of(GuardMode.OBSERVE)))
                 .map(TableName::toString)
                 .toList();
+    }
+
+    /** An outdated script stays beside its successor, so one script with the right guards is enough. */
+    private static List<Finding> ofOtherFenceInScripts(GuardedTable table, List<GuardState> scripts) {
+        List<Optional<Finding>> guarding = scripts.stream()
+                .filter(state -> state.mode(table.name()).isPresent())
+                .map(state -> ofOtherFence(table, state))
+                .toList();
+        return guarding.contains(Optional.empty())
+                ? List.of()
+                : guarding.stream().flatMap(Optional::stream).toList();
+    }
+
+    private static Optional<Finding> ofOtherFence(GuardedTable table, GuardState state) {
+        String problem = table.order() == GuardedTable.Order.TRANSACTION
+                ? " are for the epoch predicate, but the table has Fence.TRANSACTION. While they enforce, they refuse a job's updates that store no epoch."
+                : " are for Fence.TRANSACTION, but the table has the epoch predicate. While they enforce, they refuse a job's writes outside a fenced transaction.";
+        return state.guards().stream()
+                .filter(guard -> guard.exists() && table.name().matches(guard.table()) && guard.isOfOtherFence(table))
+                .findFirst()
+                .map(guard -> finding(
+                        table,
+                        guard.createdBy(),
+                        "The guards of " + table.name() + problem,
+                        "Replace the guards: let Fencing write its next migration, without the guard mode none."));
     }
 
     private static List<Finding> check(GuardedTable table, GuardState state) {
@@ -144,18 +171,25 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
     }
 
     private static Finding finding(GuardedTable table, Cause cause, List<String> triggers) {
-        Tokens at = cause.at();
+        return finding(
+                table,
+                cause,
+                "This statement " + cause.action() + (triggers.size() == 1 ? " the guard " : " the guards ")
+                        + String.join(", ", triggers) + ". No later migration restores the guards that the"
+                        + " declaration of " + table.name() + " needs.",
+                REMEDY);
+    }
 
+    private static Finding finding(GuardedTable table, Cause cause, String message, String remedy) {
+        Tokens at = cause.at();
         return new Finding(
                         Rule.BrokenGuard,
                         cause.path(),
                         ParsedScript.start(at),
                         ParsedScript.end(at),
                         Optional.of(table.name().toString()),
-                        "This statement " + cause.action() + (triggers.size() == 1 ? " the guard " : " the guards ")
-                                + String.join(", ", triggers) + ". No later migration restores the guards that the"
-                                + " declaration of " + table.name() + " needs.",
-                        Optional.of(REMEDY))
+                        message,
+                        Optional.of(remedy))
                 .about(StatementDigest.of(at.list().stream().map(Token::value)));
     }
 }
