@@ -75,7 +75,11 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
             if (!text(path.resolve(name)).equals(each.asScript())) {
                 files.put(path.resolve(name), each.asScript());
             }
-            steps.add(step(each.dialect(), FOLDER + "/" + name) + switchInstead(each));
+            String script = FOLDER + "/" + name;
+            steps.add(
+                    each.guards().sql().isEmpty()
+                            ? withoutGuards(script, each)
+                            : step(each.dialect(), script) + switchInstead(each));
         }
         return new Plan(files, steps);
     }
@@ -95,6 +99,16 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
                 .map(updates -> " If the database already has these guards and the table " + ModeTable.TABLE
                         + ", run only this:\n" + String.join(";\n", updates) + ";")
                 .orElse("");
+    }
+
+    /** A new counter starts above the stored epochs, so it needs the tables that Hibernate may create. */
+    private static String withoutGuards(String script, Changes changes) {
+        return "Run " + script + " with the database's own client. Or add classpath:" + script
+                + " to the end of spring.sql.init.schema-locations, and set spring.sql.init.mode=always."
+                + " That list replaces the default, so name your schema.sql too."
+                + (changes.counters().created().isEmpty()
+                        ? ""
+                        : " If Hibernate creates your tables, also set spring.jpa.defer-datasource-initialization=true.");
     }
 
     private static String step(String dialect, String script) {

@@ -10,6 +10,7 @@ import dev.fencing.driver.read.DeclaredNames;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.NamedCounters;
 import dev.fencing.guard.GuardMode;
+import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.RealTables;
@@ -293,7 +294,19 @@ public final class MigrationRun {
         }
         files.putAll(plan.files());
         steps.addAll(plan.steps());
+        if (changes.stream().anyMatch(each -> !each.guards().sql().isEmpty()) && hasRunWithoutGuards()) {
+            deployment.add(RolloutSteps.firstGuards(module.config().frontEnd()));
+        }
         deployment.addAll(RolloutSteps.after(changes, module.config().frontEnd()));
+    }
+
+    /** The goal does not remember its mode, so a team that has chosen none may have forgotten the option. */
+    private boolean hasRunWithoutGuards() {
+        List<Chars> texts = modules.stream()
+                .flatMap(module -> module.inputs().texts().values().stream())
+                .toList();
+        return texts.stream().anyMatch(text -> text.indexOf(MigrationTarget.HEADER.strip(), 0) >= 0)
+                && texts.stream().noneMatch(GuardState::mentionsGuard);
     }
 
     private void planRemoval(Candidate target, LocalDateTime now) {
@@ -405,6 +418,13 @@ public final class MigrationRun {
             throw new ConfigurationException(frontEnd -> problems.get(0) + " If it exists without a migration, add "
                     + frontEnd.argument(FrontEnd.Option.EXISTING_TABLES) + "=" + table.name()
                     + ". Nothing was written.");
+        }
+        if (!options.modes().wantsGuards()) {
+            if (table.order() != GuardedTable.Order.TRANSACTION) {
+                steps.add(
+                        "No migration creates " + table.name() + ". Make sure that it exists, with its epoch column.");
+            }
+            return;
         }
         steps.add("No migration creates " + table.name() + ". "
                 + (getsGuards

@@ -67,6 +67,11 @@ final class RolloutSteps {
         return steps;
     }
 
+    static String firstGuards(FrontEnd frontEnd) {
+        return "This adds the project's first guards, which are optional triggers. To leave them out, delete the new files, and run this again with "
+                + frontEnd.argument(Option.GUARD_MODE) + "=none.";
+    }
+
     /** A transaction that checks its own claim passes the build, but a guard knows only what a session presents. */
     static Optional<String> presenting(Changes changes, FrontEnd frontEnd) {
         String statement = changes.dialect().equals("postgresql")
