@@ -79,7 +79,7 @@ public final class SurveyRun {
                         run.declared.contains(name),
                         run.ofRequests.contains(name),
                         run.otherWriters.getOrDefault(name, Set.of()).size(),
-                        Optional.ofNullable(run.jobTables.get(name))),
+                        Optional.ofNullable(run.jobTables.get(name)).filter(table -> !table.isUnsure())),
                 List.copyOf(run.unknownEntries),
                 List.copyOf(run.unread),
                 List.copyOf(run.jobTables.values()),

@@ -251,8 +251,10 @@ public record Survey(
         Map<String, Long> writers = jobs.stream()
                 .flatMap(job -> job.found().tables().stream())
                 .collect(Collectors.groupingBy(Written::table, Collectors.counting()));
+        List<SurveyedJobTable> sure =
+                jobTables.stream().filter(each -> !each.isUnsure()).toList();
         Optional<String> suspect = Stream.concat(
-                        jobTables.stream()
+                        sure.stream()
                                 .flatMap(each -> each.faulty().stream())
                                 .filter(each -> each.verdict() == SurveyedJobTable.Verdict.STALE)
                                 .map(SurveyedJobTable.Judged::place),
@@ -265,7 +267,7 @@ public record Survey(
                     .sorted(Comparator.comparing((Use use) -> use.written().form())
                             .thenComparing(use -> use.written().calls().size()))
                     .toList();
-            Optional<SurveyedJobTable> claimed = jobTables.stream()
+            Optional<SurveyedJobTable> claimed = sure.stream()
                     .filter(table -> isWorker(job.found(), table))
                     .min(Comparator.comparing(SurveyedJobTable::takeover)
                             .thenComparing(table -> table.against(job.found().name())));
@@ -310,6 +312,15 @@ public record Survey(
                 + Counted.of(tables.size(), "table");
     }
 
+    List<SurveyedJobTable> sureJobTables() {
+        return jobTables.stream().filter(each -> !each.isUnsure()).toList();
+    }
+
+    /** These are shown last, and their jobs get the advice for ordinary jobs. */
+    List<SurveyedJobTable> unsureJobTables() {
+        return jobTables.stream().filter(SurveyedJobTable::isUnsure).toList();
+    }
+
     /** Returns the tables that hold no jobs. */
     List<Table> business() {
         return tables.stream().filter(table -> table.ofJobs().isEmpty()).toList();
@@ -323,8 +334,8 @@ public record Survey(
                                 .anyMatch(use -> use.table().ofJobs().isEmpty()));
         return "To protect a table, declare it, "
                 + (needsLease
-                        ? "annotate its jobs with @FencedJob"
-                                + (jobTables.isEmpty() ? "" : " unless they work on a job table") + ", and"
+                        ? "annotate its jobs with @FencedJob and transactions = EACH"
+                                + (sureJobTables().isEmpty() ? "" : " unless they work on a job table") + ", and"
                         : "let its workers check their claim in the transaction that writes it, and annotate")
                 + " its other writers with @NonJobWriter:";
     }
@@ -336,6 +347,7 @@ public record Survey(
                 .flatMap(job -> job.uses().stream().map(Use::table))
                 .filter(table -> table.ofJobs().isEmpty())
                 .map(Table::name)
+                .filter(name -> !name.equals(claimed.name()))
                 .distinct()
                 .toList();
     }

@@ -34,19 +34,7 @@ public final class SurveyReport {
     /** Returns the summary. {@code explain} gives the command that shows a page of the manual. */
     public static List<String> lines(Survey survey, UnaryOperator<String> explain) {
         List<String> lines = new ArrayList<>(List.of(survey.headline() + "."));
-        survey.jobTables().stream().limit(LISTED_TABLES).forEach(table -> {
-            lines.add("");
-            lines.add(table.heading() + ", " + table.origin());
-            Stream.of(
-                            table.advice(LISTED_STATEMENTS).stream(),
-                            table.faults().stream().limit(LISTED_STATEMENTS),
-                            more("", table.faults().size() - LISTED_STATEMENTS, "more statement").stream(),
-                            alsoWritten(survey, table, LISTED_STATEMENTS),
-                            table.test())
-                    .flatMap(each -> each)
-                    .forEach(line -> lines.add("  " + line));
-        });
-        more("", survey.jobTables().size() - LISTED_TABLES, "more job table").ifPresent(lines::add);
+        addJobTables(survey, survey.sureJobTables(), lines);
         survey.computed().stream().limit(LISTED_STATEMENTS).forEach(each -> lines.add(COMPUTED + each));
         more("", survey.computed().size() - LISTED_STATEMENTS, "more such statement")
                 .ifPresent(lines::add);
@@ -79,6 +67,7 @@ public final class SurveyReport {
             lines.add("If your workers claim their jobs from one of these tables, see " + explain.apply("claim-tables")
                     + " instead.");
         }
+        addJobTables(survey, survey.unsureJobTables(), lines);
         lines.add("");
         if (!survey.unknownEntries().isEmpty()) {
             lines.add("These methods write tables, and may be jobs too: "
@@ -90,6 +79,22 @@ public final class SurveyReport {
         return lines.stream()
                 .map(line -> Printable.clean(line).replace('\n', ' '))
                 .toList();
+    }
+
+    private static void addJobTables(Survey survey, List<SurveyedJobTable> tables, List<String> lines) {
+        tables.stream().limit(LISTED_TABLES).forEach(table -> {
+            lines.add("");
+            lines.add(table.heading() + ", " + table.origin());
+            Stream.of(
+                            table.advice(LISTED_STATEMENTS).stream(),
+                            table.faults().stream().limit(LISTED_STATEMENTS),
+                            more("", table.faults().size() - LISTED_STATEMENTS, "more statement").stream(),
+                            alsoWritten(survey, table, LISTED_STATEMENTS),
+                            table.test())
+                    .flatMap(each -> each)
+                    .forEach(line -> lines.add("  " + line));
+        });
+        more("", tables.size() - LISTED_TABLES, "more job table").ifPresent(lines::add);
     }
 
     private static Stream<String> alsoWritten(Survey survey, SurveyedJobTable table, int limit) {
@@ -219,7 +224,15 @@ public final class SurveyReport {
         }
 
         List<Card> jobTables() {
-            return survey.jobTables().stream()
+            return cards(survey.sureJobTables());
+        }
+
+        List<Card> unsureJobTables() {
+            return cards(survey.unsureJobTables());
+        }
+
+        private List<Card> cards(List<SurveyedJobTable> tables) {
+            return tables.stream()
                     .map(table -> new Card(
                             survey.jobTables().indexOf(table),
                             table,

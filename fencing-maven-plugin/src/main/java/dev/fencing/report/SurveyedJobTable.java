@@ -111,6 +111,11 @@ public record SurveyedJobTable(
         return token == Token.PRESENT;
     }
 
+    /** Whether nothing shows a lease or a takeover, so that its status may be that of a business table. */
+    public boolean isUnsure() {
+        return doubts.containsKey("value") && takeover != InferredTable.Takeover.ROW_STAYS_LOCKED;
+    }
+
     public String name() {
         return table.name().name();
     }
@@ -120,6 +125,9 @@ public record SurveyedJobTable(
     }
 
     String origin() {
+        if (isUnsure()) {
+            return "inferred, but unsure: no lease was recognised, so it may be a business table. Use @FencedJob, unless your workers claim its rows.";
+        }
         return isDeclared
                 ? "already declared. Run the check, which judges its statements."
                 : "inferred from its statements. Compare the declaration with your schema.";

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.WriterAdvice;
 import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.NewRows;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.library.LibraryTypes;
@@ -140,9 +141,14 @@ final class WriteForms {
             // A helper for any entity does not show whether it gets the one that was read, or a new one made from it.
             return Form.UNKNOWN;
         }
-        // A new object with an assigned id replaces the row that has this id.
+        // A new object with an assigned id replaces the row that has this id, unless the id is new too.
         List<Entity> saved = entitiesOf(write.reach().table().name());
-        return !saved.isEmpty() && name.startsWith("save") && saved.stream().allMatch(orm.entities()::isInsertedWhenNew)
+        return !saved.isEmpty()
+                        && saved.stream()
+                                .allMatch(entity -> (name.startsWith("save")
+                                                && orm.entities().isInsertedWhenNew(entity))
+                                        || (!orm.entities().keyFields(entity).isEmpty()
+                                                && NewRows.areSavedBy(orm, write.member(), call, entity)))
                 ? Form.INSERTS
                 : Form.BY_KEY;
     }

@@ -118,6 +118,23 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
                                                                 .isEmpty())))));
     }
 
+    /** Whether more than a status and a due date point to a claim. Orders and subscriptions have those too. */
+    boolean showsLease() {
+        if (ColumnNames.LEASE.test(lease)
+                || isEndedWithToken()
+                || claim.assigned().filter(claim::fills).anyMatch(ColumnNames.LEASE.or(ColumnNames.HOLDER))) {
+            return true;
+        }
+        // A request that activates a row says when it is due next, and starts no work on it.
+        boolean setsDueDate = hasStatus()
+                && ColumnNames.EXPIRY.test(lease)
+                && !claim.testsAge(lease)
+                && table.changes().stream()
+                        .anyMatch(each -> each.value(status).constants().equals(held)
+                                && table.order().isOnlyOfRequests(each));
+        return hasLease() && !setsDueDate;
+    }
+
     /** Counts the signs of a claim. A retry also stores a status and a time that another statement waits for. */
     long evidence() {
         return Stream.of(
@@ -180,6 +197,9 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
                 && ends.stream().anyMatch(each -> each.accepted(status).equals(held()));
         if (isProtocol && isEndedWithToken()) {
             return true;
+        }
+        if (!isProtocol && held.stream().allMatch(ColumnNames.FINAL_STATUS)) {
+            return false;
         }
         // A poll asks for any waiting row, and not for those of one customer or order.
         return !table.order().jobs(claim).isEmpty()

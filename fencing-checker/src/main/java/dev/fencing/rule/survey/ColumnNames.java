@@ -11,6 +11,12 @@ final class ColumnNames {
     static final Predicate<String> EPOCH = named("epoch|fenc|generation$|version|attempt");
     static final Predicate<String> TICKET = named("token|ticket|(claim|lease|lock)_?id");
 
+    /**
+     * The statuses in which no worker holds a row. Ending a contract looks just like claiming a job without a lease.
+     */
+    static final Predicate<String> FINAL_STATUS =
+            named("(?i)^(completed?|done|finished|ended|closed|expired|cancell?ed|terminated)$");
+
     private ColumnNames() {}
 
     private static Predicate<String> named(String pattern) {
