@@ -10,6 +10,8 @@ import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.FenceChoice;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.MappedClass;
 import java.util.List;
@@ -73,5 +75,10 @@ public final class ConfiguredModule {
     public static Module of(
             List<SourceFile> files, Outside outside, List<MappedClass> mapped, SqlParser sql, ModuleGraph modules) {
         return new Module(files, outside, mapped, sql, modules);
+    }
+
+    /** See {@link ProjectChecker#offerFences}. */
+    public static void offerFences(JavaChecker checker, FenceChoice choice, List<Finding> findings) {
+        checker.fenceAdvice().addTo(choice, findings);
     }
 }

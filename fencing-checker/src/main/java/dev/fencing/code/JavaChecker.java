@@ -9,6 +9,7 @@ import dev.fencing.code.checks.FindingDetails;
 import dev.fencing.code.checks.Focus;
 import dev.fencing.code.checks.ProgramContext;
 import dev.fencing.code.checks.ProgramWrites;
+import dev.fencing.code.checks.advice.FenceAdvice;
 import dev.fencing.code.checks.assumed.AssumptionCheck;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
 import dev.fencing.code.checks.claims.EpochAdvice;
@@ -176,7 +177,7 @@ public final class JavaChecker {
 
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
-        JobStartCheck jobStarts = new JobStartCheck(orm, paths);
+        JobStartCheck jobStarts = new JobStartCheck(orm, paths, declaredSql);
         WorkerFacts facts = new WorkerFacts(declaredSql, declarations, summaries, proofs.model());
         ClaimEntityCheck claimEntities =
                 new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, proofs.heldRows(), facts);
@@ -263,6 +264,13 @@ public final class JavaChecker {
 
     EpochAdvice advice() {
         return advice;
+    }
+
+    FenceAdvice fenceAdvice() {
+        return new FenceAdvice(
+                program.orm().graph(),
+                program.declarations(),
+                new DeclaredSql(program.module(), program.mapperSql())::of);
     }
 
     StoredStatements stored() {

@@ -8,6 +8,7 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
@@ -67,6 +68,11 @@ public final class ProjectChecker {
     /** Fits the fix of a finding in a mapper file to the method of its statement, and to that method's callers. */
     public Finding advised(Finding finding, String statement) {
         return checker.advice().apply(finding, statement);
+    }
+
+    /** Offers a fenced transaction for the tables of some findings, where that fence suits their jobs. */
+    public void offerFences(FenceChoice choice, List<Finding> findings) {
+        checker.fenceAdvice().addTo(choice, findings);
     }
 
     /** Returns the entry points in the files that have been checked. */

@@ -31,6 +31,7 @@ import dev.fencing.code.models.generated.GeneratedRepositories;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.allowance.Explained;
 import dev.fencing.table.DeclarationException;
@@ -71,6 +72,7 @@ final class Compilation {
     private final SourcePositions positions;
     private final Symbols symbols;
     private final LeftToPlugin left;
+    private final FenceChoice fences = new FenceChoice();
     private final Set<CompilationUnitTree> units = Collections.newSetFromMap(new IdentityHashMap<>());
     private final IdentityHashMap<CompilationUnitTree, List<Finding>> findings = new IdentityHashMap<>();
     private final IdentityHashMap<CompilationUnitTree, SourceFile> attributed = new IdentityHashMap<>();
@@ -110,11 +112,12 @@ final class Compilation {
         return baseline;
     }
 
-    /** Adds the assumptions that would settle a finding which no baseline accepts. */
+    /** Adds the assumptions and the other fence that would settle a finding which no baseline accepts. */
     Explained explained(Finding finding, CompilationUnitTree unit) {
-        return trial.filter(any -> Trial.mayExplain(finding))
+        Explained tried = trial.filter(any -> Trial.mayExplain(finding))
                 .flatMap(each -> unlessItFails(unit, () -> each.explain(finding)))
                 .orElse(new Explained(finding, List.of()));
+        return new Explained(fences.apply(tried.finding()), tried.offers());
     }
 
     /** Returns all findings in a file, including suppressed ones. */
@@ -151,6 +154,10 @@ final class Compilation {
         return unlessItFails(unit, () -> {
                     SourceFile file = attributed.computeIfAbsent(unit, this::sourceFile);
                     CheckResult result = known.check(file);
+                    // Code that javac does not see may already use the predicate.
+                    if (others.isEmpty() && skipped.isEmpty()) {
+                        ConfiguredModule.offerFences(known, fences, result.findings());
+                    }
                     List<Finding> found = others.map(each -> left.remaining(result, file, each))
                             .orElseGet(result::findings);
                     return skipped.map(each -> left.remaining(found, file, each))

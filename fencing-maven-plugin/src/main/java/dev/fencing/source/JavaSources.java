@@ -25,6 +25,7 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JobStep;
@@ -358,6 +359,11 @@ public final class JavaSources {
     /** Fits the fix of a finding about a mapper's statement to the callers that the last {@link #check} has seen. */
     public Finding advised(Finding finding, String statement) {
         return last.map(each -> each.advised(finding, statement)).orElse(finding);
+    }
+
+    /** See {@link ProjectChecker#offerFences}. */
+    public void offerFences(FenceChoice choice, List<Finding> findings) {
+        last.ifPresent(each -> each.offerFences(choice, findings));
     }
 
     /** Returns the jobs, with the writes that the last {@link #check} has found. */

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,28 +28,39 @@ public final class TransactionLoops {
     /**
      * A transaction that a member commits if it is called outside one.
      *
-     * @param opener the {@code @Transactional} method, or the member that runs the template
+     * @param opener the {@code @Transactional} method, or the member that runs the template or the write
      * @param loop the member whose loop repeats the transaction, if any does
      */
-    public record Commit(Member opener, boolean isTemplate, Optional<Member> loop) {}
+    public record Commit(Member opener, Kind kind, Optional<Member> loop) {}
+
+    /** What commits. */
+    public enum Kind {
+        METHOD,
+        TEMPLATE,
+        WRITE
+    }
 
     private static final Comparator<Member> BY_NAME = Comparator.comparing(Member::className)
             .thenComparing(each -> each.method().name());
     private static final Comparator<Commit> REPEATED_FIRST = Comparator.comparing(
                     (Commit each) -> each.loop().isEmpty())
             .thenComparing(each -> each.loop().orElse(each.opener()), BY_NAME)
-            .thenComparing(Commit::opener, BY_NAME);
+            .thenComparing(Commit::opener, BY_NAME)
+            .thenComparing(Commit::kind);
 
     private final CallGraph graph;
     private final FencedJobMethods jobs;
     private final JobThreadCode thread;
     private final DeclaredTransactions declared;
     private final TemplateSettings templates;
+    private final BiPredicate<TypedBody, Expression.Call> commitsAlone;
 
     /** One example for each member is enough, and keeps the summaries small. */
     private final Fixpoint<Member, Commit> commits = new Fixpoint<>(this::example);
 
-    public TransactionLoops(CallGraph graph) {
+    /** {@code commitsAlone} selects the writes that count as transactions of their own. */
+    public TransactionLoops(CallGraph graph, BiPredicate<TypedBody, Expression.Call> commitsAlone) {
+        this.commitsAlone = commitsAlone;
         this.graph = graph;
         this.jobs = new FencedJobMethods(graph);
         this.thread = new JobThreadCode(graph);
@@ -69,7 +81,7 @@ public final class TransactionLoops {
                 .filter(call -> thread.staysOnIt(member, call) && !isInTransaction(body, call))
                 .flatMap(call -> by(body, call)
                         .map(each -> each.loop().isEmpty() && isRepeated(body, call)
-                                ? new Commit(each.opener(), each.isTemplate(), Optional.of(member))
+                                ? new Commit(each.opener(), each.kind(), Optional.of(member))
                                 : each))
                 .min(REPEATED_FIRST)
                 .map(Set::of)
@@ -79,8 +91,11 @@ public final class TransactionLoops {
     private Stream<Commit> by(TypedBody body, Expression.Call call) {
         if (Transactions.bindsToThread(body.owner(call), call.name())) {
             return templates.joinsOrCommits(body.member(), body.receiver(call))
-                    ? Stream.of(new Commit(body.member(), true, Optional.empty()))
+                    ? Stream.of(new Commit(body.member(), Kind.TEMPLATE, Optional.empty()))
                     : Stream.empty();
+        }
+        if (commitsAlone.test(body, call)) {
+            return Stream.of(new Commit(body.member(), Kind.WRITE, Optional.empty()));
         }
         boolean proxied = !Trees.isItself(body.receiver(call));
         return FrameworkCalls.of(graph).inPlace(body, call).stream()
@@ -92,7 +107,7 @@ public final class TransactionLoops {
                         return commits.get(callee).stream();
                     }
                     return transaction.get().joinsOrCommits() && !isQuery(callee)
-                            ? Stream.of(new Commit(callee, false, Optional.empty()))
+                            ? Stream.of(new Commit(callee, Kind.METHOD, Optional.empty()))
                             : Stream.empty();
                 });
     }

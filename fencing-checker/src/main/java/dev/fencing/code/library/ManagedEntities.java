@@ -62,6 +62,12 @@ public final class ManagedEntities {
         return type.equals("dev.fencing.runtime.spring.LockedLoad") || type.equals("LockedLoad");
     }
 
+    /** Whether the writes of a type, or of a query annotation, fail outside a transaction. */
+    public static boolean needsTransaction(String type) {
+        return type.matches("((jakarta|javax)\\.persistence|org\\.hibernate|org\\.springframework\\.orm)\\..*")
+                || type.equals("org.springframework.data.jpa.repository.Modifying");
+    }
+
     public static boolean isSession(String type) {
         return SESSIONS.contains(type);
     }

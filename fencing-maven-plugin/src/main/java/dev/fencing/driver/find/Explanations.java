@@ -2,6 +2,7 @@ package dev.fencing.driver.find;
 
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.report.ReportedFinding;
+import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Explained;
@@ -16,15 +17,18 @@ import java.util.function.Supplier;
 
 /**
  * Keeps the programs with errors that an assumption may settle, and checks one again only if the baseline leaves such
- * an error.
+ * an error. It also adds the {@link FenceChoice}.
  */
 public final class Explanations {
 
     private final Map<Finding, Supplier<Function<Finding, Explained>>> trials = new HashMap<>();
     private final Map<ProgramCheck, Function<Finding, Explained>> done = new HashMap<>();
+    private final FenceChoice fences = new FenceChoice();
 
     /** Returns whether the program must stay open. */
     public boolean add(ProgramCheck check, Map<LoadedModule, ProgramCheck.Found> found, Optional<Protocols> shared) {
+        check.offerFences(fences);
+        found.values().forEach(each -> fences.keepPredicates(each.result().sites()));
         List<Finding> all = ProgramCheck.findings(found);
         List<Finding> open = all.stream()
                 .filter(each -> check.hasClaimTable() && JavaSources.mayExplain(each))
@@ -34,6 +38,11 @@ public final class Explanations {
     }
 
     public ReportedFinding explained(ReportedFinding reported) {
+        ReportedFinding tried = withAssumptions(reported);
+        return tried.explained(fences.apply(tried.finding()), tried.offers());
+    }
+
+    private ReportedFinding withAssumptions(ReportedFinding reported) {
         Supplier<Function<Finding, Explained>> trial =
                 trials.get(reported.fingerprint().finding());
         if (trial == null || reported.severity() != Severity.ERROR) {

@@ -12,6 +12,7 @@ import dev.fencing.report.Counted;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
@@ -63,6 +64,9 @@ public final class ProgramCheck {
     private final boolean isTrial;
     private Optional<Protocols> last = Optional.empty();
     private final Map<LoadedModule, Schema> schemas = new HashMap<>();
+
+    /** The findings of the last pass, at the places that the analysis knows. The stages move those of Kotlin. */
+    private List<Finding> beforeStages = List.of();
 
     public ProgramCheck(Build build, Program program, LocalDate today, Progress progress) {
         this(build, program, today, progress, new SharedWork());
@@ -158,6 +162,10 @@ public final class ProgramCheck {
                 .toList();
     }
 
+    void offerFences(FenceChoice choice) {
+        sources.offerFences(choice, beforeStages);
+    }
+
     boolean hasClaimTable() {
         return !declarations.claims().isEmpty();
     }
@@ -244,6 +252,9 @@ public final class ProgramCheck {
         Map<LoadedModule, CheckResult> sql = new LinkedHashMap<>();
         results.forEach((module, own) ->
                 sql.put(module, MapperCheck.withJobs(ResultMerger.all(own), mappers, java.jobs(), sources)));
+        beforeStages = Stream.concat(Stream.of(java.result()), sql.values().stream())
+                .flatMap(each -> each.findings().stream())
+                .toList();
         FindingStages stages = new FindingStages(
                 program,
                 mappers,

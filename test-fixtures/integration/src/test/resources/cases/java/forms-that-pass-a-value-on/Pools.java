@@ -59,7 +59,7 @@ public class Pools {
     }
 
     // expect: none
-    @FencedJob("ownInALoop")
+    @FencedJob(value = "ownInALoop", transactions = FencedJob.Transactions.ONE)
     public void ownInALoop() {
         for (JdbcTemplate target : List.of(jdbc)) {
             target.update("UPDATE crate SET open = false");

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Service;
 public class Streams {
     JdbcTemplate jdbc;
 
-    @FencedJob("streams")
+    @FencedJob(value = "streams", transactions = FencedJob.Transactions.ONE)
     public void run() {
         sequential(List.of(1L).stream());
         passedOn(List.of(1L).parallelStream().filter(id -> id > 0));

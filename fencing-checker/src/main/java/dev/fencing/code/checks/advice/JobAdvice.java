@@ -11,6 +11,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.rule.message.Language;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -38,7 +39,11 @@ public record JobAdvice(CallGraph graph) {
 
     /** Returns what a program without a fenced job lacks, on a new line. */
     String setUp() {
-        return graph.inFilesWith("FencedJob").anyMatch(new FencedJobMethods(graph)::isJob) ? "" : "\n" + SET_UP;
+        return hasFencedJob() ? "" : "\n" + SET_UP;
+    }
+
+    boolean hasFencedJob() {
+        return graph.inFilesWith("FencedJob").anyMatch(new FencedJobMethods(graph)::isJob);
     }
 
     /** Returns the annotation for the method itself. */
@@ -46,7 +51,11 @@ public record JobAdvice(CallGraph graph) {
         // A skipped run has no result to return.
         String ifTaken = takesData(member) ? "WAIT" : member.method().isVoid() ? "" : "THROW";
         return annotation(
-                lease(member) + (isHandler(member) ? "" : nameSuffix(member).orElse("")), ifTaken);
+                lease(member)
+                        + (isHandler(member) || lockName(member).isPresent()
+                                ? ""
+                                : nameSuffix(member).orElse("")),
+                ifTaken);
     }
 
     /** A dispatcher passes its handlers an optional setting, and a name with a null in it fails the call. */
@@ -126,8 +135,24 @@ public record JobAdvice(CallGraph graph) {
                 || !graph.declared(type, "id").isEmpty();
     }
 
-    private static String lease(Member member) {
-        return Names.snakeCase(PathMessages.name(member).replace(".", "_")).replace('_', '-');
+    private String lease(Member member) {
+        return lockName(member)
+                .orElseGet(() -> Names.snakeCase(PathMessages.name(member).replace(".", "_"))
+                        .replace('_', '-'));
+    }
+
+    /** Methods that share a lock must share a lease, because jobs with different names do not fence each other. */
+    private Optional<String> lockName(Member member) {
+        return graph.withOverridden(member)
+                .flatMap(method -> method.method().annotations().stream()
+                        .filter(each -> BackgroundWork.isShedLock(Names.simple(each.type()))
+                                && each.value("name").isPresent())
+                        .map(lock -> graph.module().strings(lock, "name", method.in())))
+                .findFirst()
+                .map(names -> names.size() == 1
+                        ? names.get(0).replace("\\", "\\\\").replace("\"", "\\\"")
+                        : "<the name of its @SchedulerLock>")
+                .map(name -> PathMessages.language(member) == Language.KOTLIN ? name.replace("$", "\\$") : name);
     }
 
     private static String annotation(String name, String ifTaken) {

@@ -123,7 +123,7 @@ public final class PathFixes {
                 .distinct()
                 .toList();
         String annotation = language.nonJobWriter(tables(routes.get(0).step()), !withCallback.isEmpty());
-        return Optional.of(annotation + " on " + listed(methods) + ".");
+        return Optional.of(annotation + " on " + listed(methods) + "." + WriterAdvice.effect(!withCallback.isEmpty()));
     }
 
     private boolean mayBeOtherCode(ReportedPath route) {
@@ -370,7 +370,7 @@ public final class PathFixes {
         Member member = route.first().member();
         if (hasOnlyOwnClaims && !route.step().reach().table().hasEpochColumn()) {
             return "Check its claim in the transaction of this write. Code without a claim needs "
-                    + language.nonJobWriter(tables(route.step()), true) + ".";
+                    + language.nonJobWriter(tables(route.step()), true) + "." + WriterAdvice.effect(true);
         } else if (SpringPresence.of(graph).isAbsent(member)) {
             return JobAdvice.WITHOUT_SPRING;
         } else if (route.start() == Start.STEP) {

@@ -42,9 +42,9 @@ public final class WriterAdvice {
                         + language.nonJobWriter(tables, false);
     }
 
-    /** Returns what the annotation switches off, as a sentence after a space. No job may ignore an epoch column. */
-    static String effect(Reach reach, boolean background) {
-        return background && !reach.table().hasEpochColumn() ? " " + SwitchedOff.LEASE : "";
+    /** Returns what the annotation switches off, as a sentence after a space. */
+    static String effect(boolean background) {
+        return background ? " " + SwitchedOff.LEASE : "";
     }
 
     /** Whether the annotation may be suggested for a method. */
@@ -78,7 +78,7 @@ public final class WriterAdvice {
         }
         return candidates.isEmpty()
                 ? "move the write to a public method of another bean, and annotate that with "
-                        + language.nonJobWriter(tables, background) + "." + effect(reach, background)
+                        + language.nonJobWriter(tables, background) + "." + effect(background)
                 : on(candidates.get(0), reach, tables, background);
     }
 
@@ -96,7 +96,7 @@ public final class WriterAdvice {
                                 "starts no work " + member.className(),
                                 () -> Member.of(member.in()).stream().noneMatch(new HandOffs(graph)::startsWork));
         return "annotate " + PathMessages.name(member) + (orClass ? " or its class" : "") + " with "
-                + language.nonJobWriter(tables, background) + "." + effect(reach, background);
+                + language.nonJobWriter(tables, background) + "." + effect(background);
     }
 
     /** Whether the table depends on a type argument, so that the method serves other tables too. */

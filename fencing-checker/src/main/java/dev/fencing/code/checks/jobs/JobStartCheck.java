@@ -5,6 +5,7 @@ import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.FencedJobMethods;
@@ -48,13 +49,14 @@ public final class JobStartCheck {
     private final JobStarts starts;
     private final LostUpdateCheck lostUpdates;
     private final LostWorkCheck lostWork;
+    private final MergedTransactionsCheck merged;
     private final boolean isNeeded;
 
     private record Call(Member caller, int start) {}
 
     private final Map<Call, List<String>> bypassedJobs = new HashMap<>();
 
-    public JobStartCheck(OrmAnalysis orm, Paths paths) {
+    public JobStartCheck(OrmAnalysis orm, Paths paths, DeclaredSql sql) {
         this.orm = orm;
         this.paths = paths;
         this.graph = orm.graph();
@@ -62,6 +64,7 @@ public final class JobStartCheck {
         this.starts = new JobStarts(graph);
         this.lostUpdates = new LostUpdateCheck(orm);
         this.lostWork = new LostWorkCheck(graph);
+        this.merged = new MergedTransactionsCheck(graph, sql);
         // A module can start another module's job without naming the runtime.
         this.isNeeded = graph.module().files().stream().anyMatch(file -> ThreadTransactions.isUsedIn(file.text()))
                 || (orm.hasTransactionFence() && graph.module().outside().exists(FencingRuntime.JOBS));
@@ -107,7 +110,7 @@ public final class JobStartCheck {
 
     private void checkDeclaration(JobSettings job, FileFindings findings) {
         Member member = job.member();
-        Stream.of(new MergedTransactionsCheck(graph).check(job), lostWork.check(job))
+        Stream.of(merged.check(job), lostWork.check(job))
                 .flatMap(Optional::stream)
                 .forEach(problem -> findings.put(problem.in(member.in().file())));
         new InvalidJobCheck(graph, job).refusal().ifPresent(refusal -> {

@@ -1,0 +1,206 @@
+package dev.fencing.code.checks.advice;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.declarations.TableDeclarations;
+import dev.fencing.code.execution.Dispatch;
+import dev.fencing.code.execution.FencedJobMethods;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.execution.SpringPresence;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.paths.PoolTracer;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.View;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.CodeSummary;
+import dev.fencing.rule.FenceChoice;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the tables for which a fenced transaction is the better fix: Spring jobs write them in their own database, and
+ * no code has begun to use the epoch predicate. The predicate can break a job that loops, inserts or writes a row
+ * twice.
+ *
+ * @param declaredSql gives the statements in a method's annotations or mapper file
+ */
+public record FenceAdvice(CallGraph graph, Declarations declarations, Function<Callee, List<ParsedSql>> declaredSql) {
+
+    private static final int LISTED_JOBS = 3;
+    private static final String SET_UP =
+            "Add fencing-runtime-core, and run mvn fencing:migration -Dfencing.guardMode=none.";
+
+    /** Offers the steps for each such table among some findings. */
+    public void addTo(FenceChoice choice, List<Finding> findings) {
+        Map<String, List<Finding>> byTable = findings.stream()
+                .filter(FenceChoice::concerns)
+                .collect(Collectors.groupingBy(each -> each.table().orElseThrow()));
+        byTable.forEach((name, own) -> declarations
+                .fenced(Names.table(name))
+                .filter(table -> table.hasEpochColumn() && !hasFencedWrite(table))
+                .flatMap(table -> Budget.separately(() -> steps(table, own)).orElse(Optional.empty()))
+                .ifPresent(steps -> choice.offer(name, steps)));
+    }
+
+    /** An annotation without tables may be for any. Only the plugin knows all writes, and so can tell. */
+    private boolean hasFencedWrite(FencedTable table) {
+        return graph.inFilesWith("FencedWrite")
+                .flatMap(each -> new Roles(graph.module()).fencedWrite(each).stream())
+                .anyMatch(tables -> tables.isEmpty()
+                        ? View.of(graph.module()) != View.WHOLE_BUILD
+                        : tables.stream().anyMatch(table.name()::matches));
+    }
+
+    private Optional<String> steps(FencedTable table, List<Finding> findings) {
+        List<Code> statements = findings.stream()
+                .flatMap(FenceAdvice::writes)
+                .distinct()
+                .flatMap(this::codeAt)
+                .toList();
+        List<Code> writes = statements.stream().flatMap(this::uses).toList();
+        if (statements.stream().anyMatch(each -> namesEpoch(each.member(), table))
+                || !writes.stream().allMatch(this::usesPoolOfJob)) {
+            return Optional.empty();
+        }
+        Set<Member> callers = Links.of(graph).above(writes.stream().map(Code::member), each -> !isSpringJob(each));
+        List<Member> jobs = callers.stream()
+                .filter(this::isSpringJob)
+                .sorted(Comparator.comparing(PathMessages::name))
+                .toList();
+        if (jobs.isEmpty() || callers.stream().anyMatch(this::hasOwnClaim)) {
+            return Optional.empty();
+        }
+        List<String> lines = new ArrayList<>(List.of("Declare " + declaration(table)
+                + ", if that table is in the job's database. Its writes can then stay as they are."));
+        jobs.stream()
+                .filter(job -> new FencedJobMethods(graph).annotation(job).isEmpty())
+                .map(job -> annotate(job, callers))
+                .distinct()
+                .limit(LISTED_JOBS)
+                .forEach(lines::add);
+        if (!new JobAdvice(graph).hasFencedJob()) {
+            lines.add(SET_UP);
+        }
+        return Optional.of(String.join("\n", lines));
+    }
+
+    private String declaration(FencedTable table) {
+        return TableDeclarations.in(graph.module()).fenced(table.name()).isPresent()
+                ? "@FencedTable(value = \"" + table.name() + "\", fence = Fence.TRANSACTION)"
+                : table.name() + " with Fence.TRANSACTION (as an option, " + table.name() + ":-:TRANSACTION)";
+    }
+
+    /** Under the new fence, the check follows the paths, and finds the right method in the harder cases too. */
+    private String annotate(Member job, Set<Member> callers) {
+        JobAdvice advice = new JobAdvice(graph);
+        boolean dispatches = Links.of(graph).from(job).stream()
+                .anyMatch(link -> callers.contains(link.callee())
+                        && new Dispatch(graph).runsJob(job, job, link.call(), link.callee()));
+        if (dispatches
+                || advice.hasDeferredResult(job)
+                || !new FencedJobMethods(graph).canBeProxied(job)
+                || graph.module().hasSupertype(job.className(), BackgroundWork::refusesProxy)) {
+            return "The next check says where to add @FencedJob.";
+        }
+        boolean listens = JobCode.of(graph.module()).calledAs(job).equals(Optional.of(JobCode.Kind.LISTENER));
+        return "Annotate " + PathMessages.name(job) + " with "
+                + (listens ? advice.forListener(job) : advice.annotation(job)) + ".";
+    }
+
+    private boolean isSpringJob(Member member) {
+        return new FencedJobMethods(graph).isJob(member)
+                || (!SpringPresence.of(graph).isAbsent(member)
+                        && JobCode.of(graph.module())
+                                .calledAs(member)
+                                .filter(kind -> kind != JobCode.Kind.STEP)
+                                .isPresent());
+    }
+
+    /** The worker of a queue needs no lease for its whole method. */
+    private boolean hasOwnClaim(Member member) {
+        return !new FencedJobMethods(graph).isJob(member)
+                && graph.body(member).syntax().calls().stream()
+                        .anyMatch(call -> JobCode.of(graph.module()).holdsClaimAt(member, call));
+    }
+
+    /** A statement with the predicate may only lack its annotation. */
+    private boolean namesEpoch(Member member, FencedTable table) {
+        Stream<String> strings = graph.body(member)
+                .syntax()
+                .nodes(Expression.Text.class)
+                .map(each -> each.text().text());
+        Stream<String> declared = member.hasBody()
+                ? Stream.empty()
+                : declaredSql.apply(graph.module().methods().callee(member)).stream()
+                        .map(each -> each.tokens().asWritten());
+        Stream<String> names = graph.body(member).syntax().expressions().stream()
+                .flatMap(each -> Stream.of(Trees.nameOf(each), Trees.methodOf(each)));
+        // An entity's attribute has the column's name in camel case.
+        Pattern epoch =
+                Pattern.compile(Pattern.quote(table.epochColumn()).replace("_", "\\E_?\\Q"), Pattern.CASE_INSENSITIVE);
+        return Stream.of(strings, declared, names).flatMap(each -> each).anyMatch(epoch.asPredicate());
+    }
+
+    private boolean usesPoolOfJob(Code write) {
+        BodySyntax syntax = graph.body(write.member()).syntax();
+        return syntax.calls().stream()
+                .filter(call ->
+                        syntax.ingredients(call).anyMatch(each -> each.span().contains(write.at())))
+                .allMatch(call -> PoolTracer.of(graph).isOfJob(write.member(), call));
+    }
+
+    /** The statement of a constant, a mapper or a repository runs where it is used. */
+    private Stream<Code> uses(Code code) {
+        Member member = code.member();
+        if (member.field().isPresent()) {
+            return new Usages(graph.module())
+                    .accesses(new KnownField(member.in(), member.field().get()))
+                    .map(use -> new Code(use.member(), use.at().span()));
+        }
+        return member.hasBody()
+                ? Stream.of(code)
+                : Links.of(graph).to(member).stream()
+                        .map(link -> new Code(link.caller(), link.call().span()));
+    }
+
+    private Stream<Code> codeAt(Finding place) {
+        Span at = new Span(place.start(), place.start());
+        return graph.module().files().stream()
+                .filter(file -> file.path().equals(place.path()))
+                .flatMap(file -> graph.positions(file).innermost(at).stream())
+                .map(member -> new Code(member, at));
+    }
+
+    /** Returns the places in the sources at which the paths of a finding end. */
+    private static Stream<Finding> writes(Finding finding) {
+        Stream<List<CallPaths.Place>> paths = finding.paths().isPresent()
+                ? finding.paths().get().writes().stream().map(CallPaths.Write::calls)
+                : finding.code().flatMap(CodeSummary::jobs).orElse(List.of()).stream()
+                        .map(CallPaths.Entry::calls);
+        return paths.map(calls -> calls.get(calls.size() - 1).at());
+    }
+
+    private record Code(Member member, Span at) {}
+}

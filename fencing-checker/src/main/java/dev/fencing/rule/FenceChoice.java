@@ -1,0 +1,61 @@
+package dev.fencing.rule;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Puts {@code Fence.TRANSACTION} before the fix of one finding for each table. It is applied after the baseline, so
+ * that the user sees that finding. This type is internal.
+ */
+public final class FenceChoice {
+
+    /** The line after which the finding's own fix follows. */
+    public static final String SECOND_WAY = "Or, with the epoch predicate:";
+
+    private final Map<String, String> steps = new HashMap<>();
+    private final Set<String> withPredicate = new HashSet<>();
+    private final Map<String, Finding> chosen = new HashMap<>();
+
+    /** Whether a finding is about an unfenced write that a job may run. */
+    public static boolean concerns(Finding finding) {
+        Stream<CallPaths.Entry> entries =
+                finding.paths().map(CallPaths::entries).or(() -> finding.code().flatMap(CodeSummary::jobs)).stream()
+                        .flatMap(List::stream);
+        return finding.rule() == Rule.UnfencedWrite
+                && finding.table().isPresent()
+                && entries.anyMatch(each -> each.origin() == CallPaths.Origin.JOB);
+    }
+
+    /** Records the steps that give a table a fenced transaction. */
+    public void offer(String table, String text) {
+        steps.putIfAbsent(table, text);
+    }
+
+    /** Withholds the offer for the tables that any of these writes fences by its own statement. */
+    public void keepPredicates(List<WriteSite> writes) {
+        writes.stream()
+                .filter(each -> each.status() == WriteSite.Status.FENCED && each.cover() != WriteSite.Cover.JOB)
+                .forEach(each -> withPredicate.add(each.table()));
+    }
+
+    public Finding apply(Finding finding) {
+        String table = finding.table().orElse("");
+        String first = steps.get(table);
+        if (first == null
+                || withPredicate.contains(table)
+                || !concerns(finding)
+                || !chosen.computeIfAbsent(table, key -> finding).equals(finding)) {
+            return finding;
+        }
+        // An IDE must not apply the second way as if it were the only one.
+        return finding.advising(first
+                        + finding.remedy()
+                                .map(own -> "\n" + SECOND_WAY + "\n" + own)
+                                .orElse(""))
+                .withoutEdits();
+    }
+}
