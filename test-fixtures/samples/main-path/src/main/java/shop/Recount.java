@@ -2,23 +2,24 @@ package shop;
 
 import dev.fencing.annotations.*;
 import dev.fencing.runtime.*;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.scheduling.annotation.*;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 
 @Service
 public class Recount {
-    @Autowired InventoryRepository inventory;
-    @Autowired Warehouse warehouse;
+    private final InventoryRepository inventory;
+    private final Warehouse warehouse;
 
-    @Scheduled(cron = "${recount.cron:0 * * * * *}")
-    @FencedJob(value = "recount", transactions = FencedJob.Transactions.EACH)
-    public void run() {
+    Recount(InventoryRepository inventory, Warehouse warehouse) {
+        this.inventory = inventory;
+        this.warehouse = warehouse;
+    }
+
+    @FencedJob(value = "recount-#{#sku}", transactions = FencedJob.Transactions.EACH, ifTaken = FencedJob.IfTaken.WAIT)
+    public void run(String sku) {
         long epoch = CurrentJob.execution().orElseThrow().token().epoch();
-        for (Inventory item : inventory.findAll()) {
-            if (inventory.setQuantity(item.sku, warehouse.count(item.sku), epoch) == 0) {
-                throw new IllegalStateException(item.sku + " is deleted, or a newer job has written it");
-            }
+        if (inventory.setQuantity(sku, warehouse.count(sku), epoch) == 0) {
+            LoggerFactory.getLogger(Recount.class).info("{} is deleted, or has a newer count", sku);
         }
     }
 }

@@ -35,7 +35,7 @@ class RecountTest {
         jdbc.update("INSERT INTO inventory (sku, quantity) VALUES ('rice', 0)");
         jdbc.update("INSERT INTO movement VALUES (1, 'rice', 5)");
 
-        recount.run();
+        recount.run("rice");
 
         assertThat(inventory.findById("rice").orElseThrow().quantity).isEqualTo(5);
     }

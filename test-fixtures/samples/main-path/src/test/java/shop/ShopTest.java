@@ -30,6 +30,8 @@ class ShopTest {
     @Autowired TransactionTemplate transaction;
     @Autowired InventoryRepository inventory;
     @Autowired Recount recount;
+    @Autowired Stocktake stocktake;
+    @Autowired Shortages shortages;
     @Autowired Products products;
     @Autowired Reports reports;
     @Autowired Reporting reporting;
@@ -54,23 +56,43 @@ class ShopTest {
 
     @Test
     void theJobFinishesEachTime() {
-        recount.run();
+        recount.run("tea");
         assertThat(tea()).isEqualTo("null 5");
 
         sellTwo();
-        recount.run();
+        recount.run("tea");
         assertThat(tea()).isEqualTo("null 3");
+    }
+
+    @Test
+    void bothJobsFinishBesideTheQueueWorkerAndADelete() {
+        products.create("tofu", null);
+        products.create("yam", null);
+        jdbc.update("INSERT INTO movement VALUES (3, 'yam', 20)");
+        afterNextCount(() -> {
+            products.delete("tofu");
+            sellTwo();
+            jdbc.update("INSERT INTO jobs (id, status, run_at) VALUES (2, 'pending', now())");
+            shortages.run();
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(tea()).isEqualTo("null 3"));
+        });
+
+        stocktake.recountAll();
+        shortages.run();
+
+        assertThat(jdbc.queryForList("SELECT quantity FROM inventory ORDER BY sku", Integer.class)).containsExactly(3, 20);
+        assertThat(jdbc.queryForList("SELECT sku FROM shortage", String.class)).containsExactly("tea");
     }
 
     @Test
     void aPausedWorkerIsRefused() {
         afterNextCount(() -> {
-            jdbc.update("UPDATE fencing_lease SET lease_expires_at = now() - interval '1 second' WHERE id = 'recount'");
+            jdbc.update("UPDATE fencing_lease SET lease_expires_at = now() - interval '1 second' WHERE id = 'recount-tea'");
             sellTwo();
-            recount.run();
+            recount.run("tea");
         });
 
-        assertThatException().isThrownBy(recount::run);
+        assertThatException().isThrownBy(stocktake::recountAll);
         assertThat(tea()).isEqualTo("null 3");
     }
 
@@ -78,7 +100,7 @@ class ShopTest {
     void anEditAroundAJobKeepsBothChanges() {
         transaction.executeWithoutResult(status -> {
             assertThat(inventory.findById("tea").orElseThrow().quantity).isZero();
-            onAnotherThread(recount::run);
+            onAnotherThread(stocktake::recountAll);
             products.rename("tea", "Green");
         });
 
@@ -89,7 +111,7 @@ class ShopTest {
     @Test
     void anEditDuringAJobKeepsBothChanges() {
         afterNextCount(() -> products.rename("tea", "Green"));
-        recount.run();
+        recount.run("tea");
 
         assertThat(tea()).isEqualTo("Green 5");
     }
@@ -98,7 +120,7 @@ class ShopTest {
     void aBackfillDuringAJobKeepsBothChanges() throws IOException {
         String backfill = Files.readString(Path.of("src/main/resources/db/migration/V6__names.sql"));
         afterNextCount(() -> transaction.executeWithoutResult(status -> jdbc.execute(backfill)));
-        recount.run();
+        recount.run("tea");
 
         assertThat(tea()).isEqualTo("tea 5");
     }

@@ -37,7 +37,12 @@ class TakeoverTest {
 
     @Test
     void aStaleRecountChangesNothing() {
-        assertPasses(check("fencing_lease", "recount").mayRunAgain().worker(recount::run));
+        assertPasses(check("fencing_lease", "recount-tea").mayRunAgain().worker(() -> recount.run("tea")));
+    }
+
+    @Test
+    void aStaleListOfShortagesChangesNothing(@Autowired Shortages shortages) {
+        assertThat(check("fencing_lease", "shortages").mayRunAgain().worker(shortages::run).verify()).contains("shortage");
     }
 
     @Test

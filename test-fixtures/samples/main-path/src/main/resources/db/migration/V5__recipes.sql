@@ -25,3 +25,5 @@ CREATE TABLE report (
     deleted      BOOLEAN NOT NULL DEFAULT false,
     writer_epoch BIGINT NOT NULL DEFAULT 0
 );
+
+CREATE TABLE shortage (sku VARCHAR(40) PRIMARY KEY);

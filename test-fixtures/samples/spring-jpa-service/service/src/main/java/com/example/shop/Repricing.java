@@ -5,6 +5,7 @@ import java.io.IOException;
 import lombok.RequiredArgsConstructor;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
 @Component
 @RequiredArgsConstructor
@@ -13,8 +14,9 @@ class Repricing {
     private final Products products;
     private final PriceFeed feed;
 
+    @Transactional
     @Scheduled(cron = "${shop.repricing}")
-    @FencedJob(value = "repricing", minInterval = "50m")
+    @FencedJob(value = "repricing", transactions = FencedJob.Transactions.EACH, minInterval = "50m")
     public void run() throws IOException {
         feed.read().forEach(this::apply);
     }
