@@ -188,7 +188,7 @@ interface Handling<T> { fun take(command: T) }
 }
 
 @Service class GoodGroupedInJob(private val template: JdbcAggregateTemplate, private val vouchers: Vouchers) {
-    @Scheduled(fixedDelay = 1) @FencedJob("GoodGroupedInJob") fun run() {
+    @Scheduled(fixedDelay = 1) @FencedJob(value = "GoodGroupedInJob", transactions = FencedJob.Transactions.ONE) fun run() {
         vouchers.findAll().groupBy { it.code }.forEach { (_, group) -> template.updateAll(group) }
     }
 }

@@ -149,6 +149,37 @@ class BrokenGuardsTest extends MigratedProject {
         assertThat(findings(project())).containsExactly(RESOURCES + LATER + ":1:1 UnfencedWrite");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "postgresql, db/migration/V1__init.sql",
+        "mysql-connector-j, db/migration/V1__init.sql",
+        "h2, db/migration/V1__init.sql",
+        "postgresql, schema.sql"
+    })
+    void theGuardsOfTheOldFenceAreReportedUntilTheyAreReplaced(String driver, String schema) throws IOException {
+        resource(schema, CREATE);
+        tables = "account";
+        migrate(driver);
+        assertThat(broken()).isEmpty();
+
+        tables = "account:-:TRANSACTION";
+        assertThat(broken())
+                .singleElement()
+                .satisfies(each -> assertThat(each.finding().message()).contains("are for the epoch predicate"));
+        migrate(driver);
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void soAreThoseOfAFencedTransaction() throws IOException {
+        guarded("postgresql");
+        tables = "account";
+
+        assertThat(broken())
+                .singleElement()
+                .satisfies(each -> assertThat(each.finding().message()).contains("are for Fence.TRANSACTION"));
+    }
+
     private void guarded(String driver) throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
         migrate(driver);

@@ -65,7 +65,9 @@ public final class ManagedEntities {
     /** Whether the writes of a type, or of a query annotation, fail outside a transaction. */
     public static boolean needsTransaction(String type) {
         return type.matches("((jakarta|javax)\\.persistence|org\\.hibernate|org\\.springframework\\.orm)\\..*")
-                || type.equals("org.springframework.data.jpa.repository.Modifying");
+                || type.startsWith("com.querydsl.jpa.")
+                // A wildcard import may hide the package. Spring Data JDBC has an annotation of the same name.
+                || (type.endsWith("Modifying") && !type.contains(".jdbc."));
     }
 
     public static boolean isSession(String type) {

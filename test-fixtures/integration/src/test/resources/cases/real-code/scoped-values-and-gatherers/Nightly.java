@@ -52,7 +52,7 @@ public class Nightly {
         ids.stream().gather(Gatherer.of((state, id, next) -> next.push(jdbc.update("UPDATE account SET balance = 0")))).toList();
     }
 
-    @FencedJob("windows")
+    @FencedJob(value = "windows", transactions = FencedJob.Transactions.ONE)
     public void windows() {
         ids.stream().gather(Gatherers.windowFixed(10)).forEach(window -> jdbc.update("UPDATE account SET balance = 0"));
     }

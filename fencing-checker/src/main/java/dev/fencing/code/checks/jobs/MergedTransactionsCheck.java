@@ -17,6 +17,7 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Rule;
+import dev.fencing.sql.SqlText;
 import java.util.Optional;
 
 /** Reports a {@code @FencedJob} whose one transaction merges those that a loop would otherwise commit one by one. */
@@ -44,15 +45,34 @@ record MergedTransactionsCheck(CallGraph graph, DeclaredSql sql) {
     /** Whether a call is a save or a statement that commits if no transaction is open, and that joins the job's. */
     private boolean commitsAlone(TypedBody body, Expression.Call call) {
         boolean writes = SavingCalls.saves(body, call)
-                || body.operations(call).stream().anyMatch(MergedTransactionsCheck::countsRows)
+                || body.operations(call).stream().anyMatch(MergedTransactionsCheck::isWrite)
+                || runsWrite(body, call)
                 || body.targets(call).stream().anyMatch(this::declaresWrite);
         return writes
                 && !ManagedEntities.needsTransaction(body.owner(call))
                 && PoolTracer.of(graph).isOfJob(body.member(), call);
     }
 
-    private static boolean countsRows(Operation operation) {
-        return (operation instanceof Operation.Runs runs && runs.outcome() == Operation.Outcome.COUNT)
+    /** A method such as {@code execute} may also read, so only its SQL tells. */
+    private boolean runsWrite(TypedBody body, Expression.Call call) {
+        return body.operations(call).stream()
+                        .anyMatch(each -> each instanceof Operation.Runs || each instanceof Operation.Prepares)
+                && call.arguments().stream()
+                        .limit(1)
+                        .flatMap(body.syntax()::ingredients)
+                        .flatMap(each ->
+                                graph.module().strings(each, body.member().in()).stream())
+                        .anyMatch(text -> !graph.module()
+                                .sql()
+                                .parse(SqlText.of(text))
+                                .writes()
+                                .isEmpty());
+    }
+
+    /** Without a class path, only the first call of a builder has a known type. */
+    private static boolean isWrite(Operation operation) {
+        return operation instanceof Operation.Builds
+                || (operation instanceof Operation.Runs runs && runs.outcome() == Operation.Outcome.COUNT)
                 || (operation instanceof Operation.Executes executes && executes.outcome() == Operation.Outcome.COUNT);
     }
 

@@ -106,7 +106,7 @@ class Idioms(
     @FencedJob("asynchronous")
     fun asynchronous() = helpers.later()
 
-    @FencedJob("correct")
+    @FencedJob(value = "correct", transactions = FencedJob.Transactions.ONE)
     fun correct() {
         each(accounts::deleteById)
         with(accounts) { findAll().takeIf { it.isNotEmpty() }?.let(::saveAll) }
