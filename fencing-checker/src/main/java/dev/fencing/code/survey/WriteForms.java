@@ -1,5 +1,6 @@
 package dev.fencing.code.survey;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.WriterAdvice;
@@ -14,6 +15,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.VersionedEntities;
 import dev.fencing.code.paths.PathStep;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
@@ -147,10 +149,19 @@ final class WriteForms {
                         && saved.stream()
                                 .allMatch(entity -> (name.startsWith("save")
                                                 && orm.entities().isInsertedWhenNew(entity))
-                                        || (!orm.entities().keyFields(entity).isEmpty()
-                                                && NewRows.areSavedBy(orm, write.member(), call, entity)))
+                                        || hasNewKey(write.member(), call, entity))
                 ? Form.INSERTS
                 : Form.BY_KEY;
+    }
+
+    /** If no code is seen to assign the key, it may get any value. */
+    private boolean hasNewKey(Member member, Expression.Call save, Entity entity) {
+        return NewRows.areSavedBy(orm, member, save, entity)
+                && Budget.separately(() -> orm.entities().keyFields(entity).stream()
+                                .anyMatch(key -> key.field().initializer().isPresent()
+                                        || !NewRows.valuesOf(orm, member, save, entity, key)
+                                                .isEmpty()))
+                        .orElse(false);
     }
 
     /** If the saved entity was not new, the call that saves it is a write of its own. */

@@ -154,7 +154,7 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
         Stream<String> declared = member.hasBody()
                 ? Stream.empty()
                 : declaredSql.apply(graph.module().methods().callee(member)).stream()
-                        .map(each -> each.tokens().asWritten());
+                        .map(each -> each.text().text());
         Stream<String> names = graph.body(member).syntax().expressions().stream()
                 .flatMap(each -> Stream.of(Trees.nameOf(each), Trees.methodOf(each)));
         // An entity's attribute has the column's name in camel case.
