@@ -101,14 +101,15 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
                 .orElse("");
     }
 
-    /** A new counter starts above the stored epochs, so it needs the tables that Hibernate may create. */
+    /** A script that moves a counter should not run at each start, beside other instances. */
     private static String withoutGuards(String script, Changes changes) {
-        return "Run " + script + " with the database's own client. Or add classpath:" + script
-                + " to the end of spring.sql.init.schema-locations, and set spring.sql.init.mode=always."
-                + " That list replaces the default, so name your schema.sql too."
-                + (changes.counters().created().isEmpty()
-                        ? ""
-                        : " If Hibernate creates your tables, also set spring.jpa.defer-datasource-initialization=true.");
+        boolean suitsStartup =
+                changes.counters().created().isEmpty() || changes.dialect().equals("h2");
+        return "Run " + script + " with the database's own client."
+                + (suitsStartup
+                        ? " If you use spring.sql.init, you can instead list classpath:" + script
+                                + " in its schema-locations, after your own schema."
+                        : "");
     }
 
     private static String step(String dialect, String script) {
