@@ -36,7 +36,8 @@ record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
         MethodSummaries summaries = new MethodSummaries(
                 sql.module(),
                 new WriteClassifier(sql.module().sql(), new UpdateCountRules(tables), new UpdateCountRules(entities)),
-                sql::of);
+                sql::of,
+                sql::uses);
         return new MethodAnalyses(summaries, TransactionProofs.of(tables, entities, summaries, sql));
     }
 }

@@ -19,7 +19,9 @@ public record Fix(List<Part> parts, List<String> subject) {
         ANY(""),
         NO_JOB("If this is no job, use "),
         OPERATOR("-- Or, if no worker runs it, annotate its method with "),
-        REAPER("-- Or, in a reaper, only add: ");
+        REAPER("-- Or, in a reaper, only add: "),
+        /** A job that writes a row more than once. */
+        REPEATING_JOB("-- ");
 
         private final String introduction;
 

@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Test;
 /** A fix shows the corrected statement in the author's formatting. */
 final class RemedyTest {
 
+    private static final String REENTRANT =
+            "\n-- A job may write a row again, so compare with <= and declare comparison = EpochComparison.REENTRANT.";
+
     private final Examples postgresql = Examples.in("postgresql");
 
     @Test
@@ -61,7 +64,7 @@ final class RemedyTest {
                                 "DELETE FROM inventory WHERE sku = :sku AND writer_epoch < (SELECT max(lease_epoch) FROM jobs);"))
                 .isEqualTo("DELETE FROM inventory WHERE sku = :sku AND writer_epoch < :epoch");
         assertThat(fix(postgresql, "DELETE FROM inventory WHERE sku = :sku AND writer_epoch = :version;"))
-                .isEqualTo("DELETE FROM inventory WHERE sku = :sku AND writer_epoch < :version");
+                .isEqualTo("DELETE FROM inventory WHERE sku = :sku AND writer_epoch <= :version" + REENTRANT);
     }
 
     @Test
@@ -72,7 +75,8 @@ final class RemedyTest {
                 """))
                 .isEqualTo("INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch)"
                         + "\nON CONFLICT (sku) DO UPDATE SET quantity = EXCLUDED.quantity,"
-                        + " writer_epoch = EXCLUDED.writer_epoch WHERE inventory.writer_epoch < EXCLUDED.writer_epoch");
+                        + " writer_epoch = EXCLUDED.writer_epoch WHERE inventory.writer_epoch <= EXCLUDED.writer_epoch"
+                        + REENTRANT);
     }
 
     @Test
@@ -214,12 +218,12 @@ final class RemedyTest {
     }
 
     @Test
-    void fixForATriggerSuggestsTheSessionEpochIfTheDialectHasOne() {
+    void fixForATriggerNamesTheOtherFence() {
         String trigger = "CREATE TRIGGER t AFTER DELETE ON item FOR EACH ROW UPDATE inventory SET quantity = 0;";
 
-        assertThat(fix(Examples.in("mysql"), trigger)).isEqualTo("Write inventory from the code that holds the claim.");
+        assertThat(fix(Examples.in("mysql"), trigger)).contains("inventory with fence = Fence.TRANSACTION");
         assertThat(fix(postgresql, "CREATE RULE r AS ON DELETE TO item DO ALSO UPDATE inventory SET quantity = 0;"))
-                .startsWith("Compare and store the session's epoch: writer_epoch < current_setting('fencing.epoch')");
+                .contains("inventory with fence = Fence.TRANSACTION");
     }
 
     @Test

@@ -67,6 +67,11 @@ public final class EntityMapping {
         return !type.equals(OF_MYBATIS_PLUS) && (isEntity(type) || isTable(type) || marksAggregate(type));
     }
 
+    /** Whether an annotation, given by its simple name, hides some rows of an entity from its queries. */
+    public static boolean hidesRows(String annotation) {
+        return annotation.matches("SQLRestriction|Where|Filters?|SoftDelete|TenantId");
+    }
+
     public static boolean isMappedSuperclass(String type) {
         return MAPPED_SUPERCLASS.contains(type);
     }

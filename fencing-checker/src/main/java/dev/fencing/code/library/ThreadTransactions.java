@@ -135,7 +135,7 @@ public final class ThreadTransactions {
         return annotation.endsWith("EventListener") || annotation.equals(BackgroundWork.MODULE_LISTENER);
     }
 
-    private static boolean isCurrentJob(String type) {
+    public static boolean isCurrentJob(String type) {
         return type.equals(CURRENT_JOB) || type.equals("CurrentJob");
     }
 }

@@ -79,7 +79,9 @@ public final class MappedRelations {
     private static Finding inWords(Finding finding, FencedTable table) {
         return finding.rule() == Rule.UnfencedWrite
                 ? finding.as(Rule.IndirectWrite)
-                        .saying(EntityCheck.cascadeMessage(table.name().toString()), EntityCheck.REMOVE_CASCADE)
+                        .saying(
+                                EntityCheck.cascadeMessage(table.name().toString()),
+                                "Remove the cascade and orphanRemoval. Wherever code saves or deletes the parent, write the child rows explicitly.")
                 : finding;
     }
 

@@ -67,6 +67,8 @@ final class Rejection {
     /** Whether code mentions the result of any write. */
     Predicate<Span> related = code -> false;
 
+    RowSearches searches = RowSearches.NONE;
+
     /** What the code does with the result instead of testing it. */
     final Set<Mistake> mistakes = EnumSet.of(Mistake.UNUSED);
 

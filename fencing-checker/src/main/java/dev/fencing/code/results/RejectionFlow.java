@@ -138,7 +138,13 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
             checkContinuationAfterCatch(node, execute.statement(), path);
             execute(execute.statement(), path, evaluator);
         } else if (instruction instanceof Instruction.Branch branch) {
-            return Decisions.take(node, evaluator.evaluate(branch.condition()), path);
+            Fact condition = evaluator.evaluate(branch.condition());
+            Optional<Boolean> known = path.phase == Phase.NOTICED && condition.dependence() == Dependence.NONE
+                    ? rejection.searches.afterRefusal(rejection.origin, branch.condition())
+                    : Optional.empty();
+            // Looking for the row only rules out the branch for a missing one. It is no reaction to the refusal.
+            return known.map(holds -> List.of(holds ? Kind.TRUE : Kind.FALSE))
+                    .orElseGet(() -> Decisions.take(node, condition, path));
         } else if (instruction instanceof Instruction.Select select) {
             path.set(SELECTOR, evaluator.evaluate(select.selector()));
         } else if (instruction instanceof Instruction.Match match) {

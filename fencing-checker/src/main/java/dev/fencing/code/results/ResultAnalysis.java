@@ -85,13 +85,18 @@ public final class ResultAnalysis {
     }
 
     public static ResultAnalysis of(Statement body, CallFacts calls) {
+        return of(body, calls, RowSearches.NONE);
+    }
+
+    /** The same, but lets the body go on once it has found that a row is missing. */
+    public static ResultAnalysis of(Statement body, CallFacts calls, RowSearches searches) {
         ResultAnalysis analysis = new ResultAnalysis(body, calls);
         Set<Span> writes = Trees.find(body, Expression.class)
                 .filter(call -> calls.summary(call).result().isPresent())
                 .map(Expression::span)
                 .collect(Collectors.toSet());
         Predicate<Span> related = writes.isEmpty() ? code -> false : new Taint(body, Set.of(), writes)::reaches;
-        Trees.forEachExpression(body, call -> analysis.write(call, related));
+        Trees.forEachExpression(body, call -> analysis.write(call, related, searches));
         // Inner handlers come first, because outer ones receive what they rethrow.
         Map<Integer, Runnable> handlers = new TreeMap<>();
         Trees.forEachStatement(body, statement -> {
@@ -174,7 +179,7 @@ public final class ResultAnalysis {
         return new Rejection(body, calls, call, Optional.empty(), "");
     }
 
-    private void write(Expression call, Predicate<Span> related) {
+    private void write(Expression call, Predicate<Span> related, RowSearches searches) {
         RejectionSummary callee = calls.summary(call);
         callee.thrown().forEach(type -> thrown.add(new Rejection.Thrown(call.span(), type)));
         if (callee.result().isEmpty() && !callee.hides()) {
@@ -182,6 +187,7 @@ public final class ResultAnalysis {
         }
         Rejection rejection = rejectionAt(call.span());
         rejection.related = related;
+        rejection.searches = searches;
         follow(rejection);
         String name = Trees.methodOf(call);
         if (rejection.continues) {

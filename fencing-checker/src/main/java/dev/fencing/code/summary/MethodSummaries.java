@@ -1,6 +1,7 @@
 package dev.fencing.code.summary;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.dataflow.EvaluatedBody;
@@ -18,6 +19,7 @@ import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.ParameterSummary;
 import dev.fencing.code.results.RejectionSummary;
 import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.results.RowSearches;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -28,6 +30,7 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
 import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.parse.ParsedSql;
@@ -51,6 +54,7 @@ public final class MethodSummaries {
     private final ProgramIndex module;
     private final WriteClassifier sql;
     private final Function<Callee, List<ParsedSql>> declaredSql;
+    private final Function<Callee, List<SqlUse>> declaredUses;
     private final Map<Callee, Optional<MethodState>> bodies = new HashMap<>();
     private final Fixpoint<Callee, RejectionSummary> rejections =
             new Fixpoint<>(key -> Set.of(Budget.separately(() -> summarize(key)).orElseGet(() -> declared(key))));
@@ -63,8 +67,16 @@ public final class MethodSummaries {
     private final Predicate<Callee> stops =
             reaching(each -> body(each).filter(MethodSummaries::stops).isPresent());
 
-    /** {@code declaredSql} gives the statements of a method that has them in an annotation or a mapper file. */
-    public MethodSummaries(ProgramIndex module, WriteClassifier sql, Function<Callee, List<ParsedSql>> declaredSql) {
+    /**
+     * {@code declaredSql} gives the statements of a method that has them in an annotation or a mapper file, and
+     * {@code declaredUses} gives them with their bindings.
+     */
+    public MethodSummaries(
+            ProgramIndex module,
+            WriteClassifier sql,
+            Function<Callee, List<ParsedSql>> declaredSql,
+            Function<Callee, List<SqlUse>> declaredUses) {
+        this.declaredUses = declaredUses;
         this.declaredSql = declaredSql;
         this.module = module;
         this.sql = sql;
@@ -72,6 +84,11 @@ public final class MethodSummaries {
 
     public WriteClassifier sql() {
         return sql;
+    }
+
+    public RowSearches searchesIn(MethodState body) {
+        return (write, condition) -> new RowLookups(new CallRows(CallGraph.of(module), this, declaredUses))
+                .afterRefusal(body, write, condition);
     }
 
     /** Whether the callee works under its caller's claim, rather than under none or under its own. */
@@ -112,8 +129,8 @@ public final class MethodSummaries {
         if (body == null) {
             return withoutBody(callee, declared);
         }
-        RejectionSummary derived =
-                ResultAnalysis.of(body.code().get(0), facts(body)).summary();
+        RejectionSummary derived = ResultAnalysis.of(body.code().get(0), facts(body), searchesIn(body))
+                .summary();
         boolean unseen = callee.isFencedWrite()
                 && derived.equals(RejectionSummary.NONE)
                 && body.uses().stream().noneMatch(sql::areFenced)
@@ -340,7 +357,7 @@ public final class MethodSummaries {
                 .map(each -> module.methods().callee(each));
     }
 
-    private CallFacts facts(MethodState body) {
+    CallFacts facts(MethodState body) {
         return new BodyCalls(body, this, use -> sql.writes(body, use), (site, at) -> false);
     }
 

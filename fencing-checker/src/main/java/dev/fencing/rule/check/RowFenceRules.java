@@ -4,10 +4,13 @@ import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Reason;
 import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.proof.fence.Verdict;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.InsertColumns;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.WrittenTable;
+import dev.fencing.rule.fix.Repeats;
+import dev.fencing.rule.message.Advice;
 import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
@@ -40,12 +43,7 @@ record RowFenceRules(
         boolean proved = verdict instanceof Verdict.Fenced;
         Optional<Diagnostic> diagnostic = diagnose(write, table, verdict);
         if (!proved && !write.isIndirect()) {
-            diagnostic = diagnostic.map(each -> write.advisor(origin)
-                    .forFencedTable(
-                            each, table, write.target(), verdict, corrected -> isFenced(corrected, write, table)));
-        }
-        if (mayMeanSecondWrite(write, table, verdict)) {
-            diagnostic = diagnostic.map(each -> Messages.orSecondWrite(each, table));
+            diagnostic = diagnostic.map(each -> withFix(each, write, table, verdict));
         }
         if (notPermitted.isPresent()) {
             // The user must move the SQL into a permitted method. If the SQL is also wrong, show both steps.
@@ -76,12 +74,30 @@ record RowFenceRules(
                         .adapt(Messages.neverFenced(bulk.kind(), table, write.wording()), table.name()));
     }
 
-    /** A condition that requires an equal epoch would pass on a reentrant table, and never find a new claim's row. */
-    private static boolean mayMeanSecondWrite(DeclaredWrite write, FencedTable table, Verdict verdict) {
-        return reason(verdict).kind() == Reason.Kind.MATCHES_EQUAL
-                && !write.isIndirect()
-                && !MisplacedOr.isOutermostIn(write.write())
-                && !ClaimWrites.requiresValue(write.write(), table.epochColumn());
+    private Diagnostic withFix(Diagnostic diagnostic, DeclaredWrite write, FencedTable table, Verdict verdict) {
+        Diagnostic usual = advised(diagnostic, write, table, verdict);
+        boolean matchesEqual =
+                reason(verdict).kind() == Reason.Kind.MATCHES_EQUAL && !MisplacedOr.isOutermostIn(write.write());
+        // A condition that requires an equal epoch is meant for a row that the job has stamped.
+        boolean isStamped = matchesEqual && ClaimWrites.requiresValue(write.write(), table.epochColumn());
+        // An upsert meets its own row whenever a key repeats, and on MySQL the count does not show the refusal.
+        boolean isUpsert =
+                write.write() instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert;
+        if ((isStamped || isUpsert)
+                && Repeats.areRefusedBy(table)
+                && usual.advice().kind() != FixKind.ALLOW_WRITE) {
+            FencedTable relaxed = Repeats.allowedIn(table);
+            Advice reentrant = advised(diagnose(write, relaxed, verdict).orElse(diagnostic), write, relaxed, verdict)
+                    .advice();
+            return usual.withAdvice(Messages.reentrant(reentrant).keyedAs(usual.advice()));
+        }
+        return matchesEqual && !isStamped ? Messages.orSecondWrite(usual, table) : usual;
+    }
+
+    private Diagnostic advised(Diagnostic diagnostic, DeclaredWrite write, FencedTable table, Verdict verdict) {
+        return write.advisor(origin)
+                .forFencedTable(
+                        diagnostic, table, write.target(), verdict, corrected -> isFenced(corrected, write, table));
     }
 
     private boolean isFenced(Write.ToTable statement, DeclaredWrite context, FencedTable table) {
@@ -107,12 +123,7 @@ record RowFenceRules(
         Optional<Diagnostic> diagnostic = diagnose(write, table, verdict, reason);
         if (write.isIndirect()) {
             return diagnostic.map(any -> Messages.trigger(
-                    write.kind(),
-                    table,
-                    write.write().writeScope().firesOn(),
-                    reason,
-                    write.dialect().sessionEpoch(),
-                    write.wording()));
+                    write.kind(), table, write.write().writeScope().firesOn(), reason));
         }
         return epochHidden
                 ? diagnostic.map(each -> each.withAdvice(Messages.throughView(table, target.name())))

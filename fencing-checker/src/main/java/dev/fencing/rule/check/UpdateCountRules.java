@@ -56,6 +56,11 @@ public final class UpdateCountRules {
         return StatementRole.of(sql, declarations, isLocked).check();
     }
 
+    /** Returns the epoch column of a table that has the predicate. */
+    public Optional<String> epochColumn(TableName table) {
+        return declarations.fenced(table).filter(FencedTable::hasEpochColumn).map(FencedTable::epochColumn);
+    }
+
     /** Whether any statement writes a fenced table, including by a plain insert. */
     public boolean areFenced(ParsedSql sql) {
         return anyWrite(sql, (write, table) -> declarations.fenced(table).isPresent());

@@ -205,7 +205,7 @@ final class WriteChecker {
                         && !writesDirectly(step, table)) {
                     Wording wording = origin.wording(table.name());
                     Diagnostic diagnostic = new FixAdvisor(step, write, origin, wording)
-                            .adapt(Messages.truncateCascade(truncated, fenced.table(), wording), table.name());
+                            .adapt(Messages.truncateCascade(truncated, fenced.table()), table.name());
                     return List.of(Result.of(
                             PendingResult.ofWrite(step, write, List.of(table.name()), Optional.of(diagnostic))));
                 }

@@ -63,6 +63,31 @@ final class Additions {
                 : Optional.empty();
     }
 
+    /** Describes the fenced form of an upsert, which on MySQL has no condition to add to. Empty for any other write. */
+    static Optional<Advice> toUpsert(Write.ToTable write, FencedTable table, Wording wording) {
+        if (!(write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert)) {
+            return Optional.empty();
+        }
+        String column = wording.column(table.epochColumn());
+        String name = Fixes.nameOf(write.target());
+        String target = StatementLayout.of(write.at()).spelled(name).orElse(name) + ".";
+        String isOlder = target + column + wording.escaped(" " + Fixes.operator(table) + " ");
+        Advice rows = Advice.of(
+                        (InsertFixes.hasAmbiguousTarget(insert) ? "Give " + name + " an alias in the query. " : "")
+                                + "Insert ")
+                .appendEpoch()
+                .append(" as " + column + " in each row. ");
+        if (upsert instanceof Write.OnExisting.Updates) {
+            String incoming = "EXCLUDED." + column;
+            return Optional.of(rows.append(
+                    "In DO UPDATE, always set " + column + " = " + incoming + ", and require " + isOlder + incoming));
+        }
+        String incoming = "VALUES(" + column + ")";
+        return Optional.of(rows.append("Write each assignment as column = IF(" + isOlder + incoming + ", value, "
+                + target + "column), and end with " + column + " = GREATEST(" + target + column + ", " + incoming
+                + ")"));
+    }
+
     /**
      * Describes what to add to a write to a claim table: a claim must increment the epoch, and any other write must
      * compare the epoch in its condition.

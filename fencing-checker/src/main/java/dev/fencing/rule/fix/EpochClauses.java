@@ -146,6 +146,11 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
      * SET list is empty or has an assignment without a value.
      */
     List<List<Edit>> stores(List<Assignment> assignments, String value) {
+        return stores(assignments, epochColumn, value);
+    }
+
+    /** The same, with the column as it is written if the last assignment has no qualifier to copy. */
+    List<List<Edit>> stores(List<Assignment> assignments, String written, String value) {
         List<Edit> edits = new ArrayList<>();
         boolean assigned = false;
         for (Assignment assignment : assignments) {
@@ -161,7 +166,7 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         }
         if (!assigned && !assignments.isEmpty()) {
             Assignment last = assignments.get(assignments.size() - 1);
-            String column = last.qualifier().map(this::column).orElse(epochColumn);
+            String column = last.qualifier().map(this::column).orElse(written);
             edits.add(Edits.insert(layout.endOfAssignment(last.value().end()), ", " + column + " = " + value));
         }
         return assignments.isEmpty() ? List.of() : List.of(edits);

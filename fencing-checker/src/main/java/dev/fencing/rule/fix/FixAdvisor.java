@@ -47,16 +47,23 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             Verdict verdict,
             Predicate<Write.ToTable> isFenced) {
         FencedTable renamed = target.rename(table);
+        Supplier<Optional<Diagnostic>> ofUpsert =
+                () -> target.epochColumn().isEmpty() || verdict instanceof Verdict.NotFromClaim
+                        ? Optional.empty()
+                        : Additions.toUpsert(write, renamed, wording)
+                                .map(advice -> diagnostic.withAdvice(
+                                        advice.withEpoch(placeholder()).keyedAs(diagnostic.advice())));
         if (!origin.canReplaceStatement()) {
-            return withAdditions(
-                    diagnostic, renamed.epochColumn(), Additions.to(write, renamed, verdict, origin, wording));
+            return ofUpsert.get()
+                    .orElseGet(() -> withAdditions(
+                            diagnostic, renamed.epochColumn(), Additions.to(write, renamed, verdict, origin, wording)));
         }
         return withoutClaim(table.name())
                 .map(diagnostic::withAdvice)
                 .or(() -> withVerifiedFix(diagnostic, Fixes.of(write, renamed, verdict, origin, dialect()), isFenced))
                 .or(() -> withoutOr(diagnostic, renamed.epochColumn(), Fixes.operator(table))
                         .filter(any -> diagnostic.rule() == Rule.MissingEpochPredicate))
-                .orElseGet(() -> withEpochParameter(diagnostic));
+                .orElseGet(() -> withEpochParameter(ofUpsert.get().orElse(diagnostic)));
     }
 
     /**

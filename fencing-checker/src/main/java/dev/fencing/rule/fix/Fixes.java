@@ -120,7 +120,11 @@ final class Fixes {
     private List<List<Edit>> candidates(Write.ToTable write, String epoch, boolean conditionIsFenced) {
         if (write instanceof Write.Update update) {
             List<List<Edit>> conditions = conditionIsFenced ? EpochClauses.NO_CHANGE : withPredicate(write, epoch);
-            return EpochClauses.combine(clauses.stores(update.assignments(), epoch), conditions);
+            // MySQL can assign to a joined table too, which may have its own epoch. PostgreSQL allows no qualifier.
+            boolean joinsTargets =
+                    !update.others().isEmpty() && layout.indexesOf("FROM").isEmpty();
+            String stored = joinsTargets ? column(write, update.others()) : clauses.epochColumn();
+            return EpochClauses.combine(clauses.stores(update.assignments(), stored, epoch), conditions);
         }
         if (write instanceof Write.Delete) {
             return withPredicate(write, epoch);

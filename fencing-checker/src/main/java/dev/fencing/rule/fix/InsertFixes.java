@@ -2,6 +2,7 @@ package dev.fencing.rule.fix;
 
 import dev.fencing.rule.Edit;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
@@ -29,12 +30,26 @@ final class InsertFixes {
      * @param conditionIsFenced whether the upsert's condition already compares the epoch correctly
      */
     List<List<Edit>> candidates(String epoch, boolean conditionIsFenced) {
+        if (hasAmbiguousTarget(insert)) {
+            return List.of();
+        }
         List<List<Edit>> rows = new ArrayList<>();
         if (!(insert.onExisting() instanceof Write.OnExisting.Fails)) {
             rows.addAll(EpochClauses.NO_CHANGE);
         }
         rows(epoch).ifPresent(rows::add);
         return EpochClauses.combine(rows, existing(conditionIsFenced));
+    }
+
+    /** Whether MySQL's upsert also reads its own table by that name, so that nothing can name the existing row. */
+    static boolean hasAmbiguousTarget(Write.Insert insert) {
+        return insert.onExisting() instanceof Write.OnExisting.Assigns
+                && insert.source() instanceof Write.Source.Query source
+                && Query.of(source.query())
+                        .first()
+                        .from()
+                        .named(Fixes.nameOf(insert.target()).toLowerCase(Locale.ROOT))
+                        .isPresent();
     }
 
     private Optional<List<Edit>> rows(String epoch) {
@@ -114,7 +129,9 @@ final class InsertFixes {
                         + row.nameOf(column, insert.columns().orElse(List.of())))
                 .orElse("VALUES(" + column + ")");
         String table = Fixes.nameOf(insert.target());
-        String storedEpoch = assigns.incoming().isPresent() ? clauses.column(table) : column;
+        // The row's alias, or a table of the query, may have columns of the same names.
+        boolean qualifies = assigns.incoming().isPresent() || insert.source() instanceof Write.Source.Query;
+        String storedEpoch = qualifies ? clauses.column(table) : column;
         List<Edit> edits = new ArrayList<>();
         boolean assigned = false;
         for (Assignment assignment : assigns.assignments()) {
@@ -122,9 +139,8 @@ final class InsertFixes {
                 return List.of();
             }
             assigned = assignment.column().equals(column);
-            String old = assigns.incoming().isPresent()
-                    ? layout.spelled(table).orElse(table) + "." + assignment.column()
-                    : assignment.column();
+            String old = (qualifies ? layout.spelled(table).orElse(table) + "." : "")
+                    + layout.spelled(assignment.column()).orElse(assignment.column());
             if (assigned) {
                 edits.add(Edits.replace(assignment.value(), "GREATEST(" + storedEpoch + ", " + incoming + ")"));
             } else if (!assignment.value().is(0, "IF") && !assignment.value().is(0, "CASE")) {

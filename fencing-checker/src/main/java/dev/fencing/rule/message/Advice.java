@@ -59,6 +59,11 @@ public record Advice(FixKind kind, List<Part> parts, String epoch, boolean fullS
         return withKey(key + VariantKey.of(facts));
     }
 
+    /** Takes the {@link VariantKey} of the advice that it replaces, so that stored fingerprints still match. */
+    public Advice keyedAs(Advice replaced) {
+        return withKey(replaced.key);
+    }
+
     public Advice appendCode(Function<Language, String> code) {
         return with(Stream.of(new Code(code.apply(Language.JAVA), code.apply(Language.KOTLIN))));
     }

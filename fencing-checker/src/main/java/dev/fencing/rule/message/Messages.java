@@ -2,6 +2,7 @@ package dev.fencing.rule.message;
 
 import dev.fencing.proof.Reason;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Notation;
@@ -25,7 +26,27 @@ public final class Messages {
             .append(" parameter")
             .as(FixKind.TAKE_EPOCH);
 
+    /** The part of a fix for a {@link Fix.Caller#REPEATING_JOB}. */
+    public static final String REENTRANT =
+            "A job may write a row again, so compare with <= and declare comparison = EpochComparison.REENTRANT.";
+
     private Messages() {}
+
+    /** Names the fence for a write that the predicate does not suit. It follows the verb "declare". */
+    public static String otherFence(String table) {
+        return table + " with fence = Fence.TRANSACTION";
+    }
+
+    /** The fix for a trigger or a cascade. Neither has an epoch, and requests set them off too. */
+    public static String keepIndirectWrite(String table) {
+        return "Keep it, and declare " + otherFence(table)
+                + ". It then commits only with the transaction that sets it off.";
+    }
+
+    /** Adds the declaration that a fix with {@code <=} needs. */
+    public static Advice reentrant(Advice advice) {
+        return advice.appendLine(Fix.Caller.REPEATING_JOB, Advice.of(REENTRANT));
+    }
 
     public static Diagnostic unparsable(String kind, TableName table, Write.Unreadable write, Wording wording) {
         return Diagnostic.of(
@@ -147,26 +168,13 @@ public final class Messages {
                 .keyed("never fenced", kind);
     }
 
-    /**
-     * Reports an unfenced write in the body of a trigger.
-     *
-     * @param epoch the SQL expression that reads the epoch that the worker stored in its database session, if the
-     *     dialect has one
-     */
-    public static Diagnostic trigger(
-            String kind,
-            FencedTable table,
-            Optional<TableName> firesOn,
-            Reason reason,
-            Optional<String> epoch,
-            Wording wording) {
+    /** Reports an unfenced write in the body of a trigger. */
+    public static Diagnostic trigger(String kind, FencedTable table, Optional<TableName> firesOn, Reason reason) {
         return Diagnostic.of(
                         Rule.IndirectWrite,
                         "A trigger or rule" + firesOn.map(name -> " on " + name).orElse("") + " writes " + table.name()
                                 + ", and its " + kind + " is not fenced because " + reason.text() + ".",
-                        epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn()
-                                        + wording.escaped(" < ") + session)
-                                .orElse("Write " + table.name() + " from the code that holds the claim."))
+                        keepIndirectWrite(table.name().toString()))
                 .keyed("trigger", kind, firesOn, reason.key());
     }
 
@@ -215,7 +223,9 @@ public final class Messages {
             return strict;
         }
         return strict.withAlternative(
-                "-- If a job writes a row twice, keep the SQL. Declare comparison = EpochComparison.REENTRANT, or the column that numbers its writes as sequenceColumn.");
+                Fix.Caller.REPEATING_JOB,
+                Advice.of(
+                        "If a job writes a row twice, keep the SQL. Declare comparison = EpochComparison.REENTRANT, or the column that numbers its writes as sequenceColumn."));
     }
 
     /** Returns the advice for a write through a view that hides the epoch column. */
@@ -282,11 +292,12 @@ public final class Messages {
                 .keyed(kind, reason.key());
     }
 
-    public static Diagnostic truncateCascade(TableName truncated, FencedTable table, Wording wording) {
-        String delete = "Truncate without CASCADE, after DELETE FROM " + table.name();
-        Advice advice = table.hasEpochColumn()
-                ? withPredicate(delete + " WHERE ", table, wording)
-                : Advice.of(delete + " in a fenced transaction");
+    /** PostgreSQL truncates no referenced table without CASCADE, even if the tables that refer to it are empty. */
+    public static Diagnostic truncateCascade(TableName truncated, FencedTable table) {
+        Advice advice = Advice.of(
+                (table.hasEpochColumn() ? "Declare " + otherFence(table.name().toString()) + ". " : "")
+                        + "Use DELETE in a fenced transaction instead: first from " + table.name()
+                        + " and any other table that refers to it or to " + truncated + ", and then from " + truncated);
         return Diagnostic.of(
                         Rule.IndirectWrite,
                         "TRUNCATE " + truncated + " CASCADE also empties " + table.name() + " without a fence.",

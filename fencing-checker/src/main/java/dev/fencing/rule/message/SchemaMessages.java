@@ -17,8 +17,7 @@ public final class SchemaMessages {
                 Rule.IndirectWrite,
                 "A foreign key to " + parent + " (" + actions + ") writes " + table.name() + " without a fence.",
                 table.hasEpochColumn()
-                        ? "Remove the referential action, and write " + table.name()
-                                + " with the epoch predicate first."
+                        ? Messages.keepIndirectWrite(table.name().toString())
                         : "Check this SQL together with the Java sources, with a build plugin or the command line. The"
                                 + " key can then stay, and the code that changes " + parent + " is checked instead.");
     }

@@ -46,6 +46,11 @@ public final class UnprovedWrites {
                 "Build it with fewer optional parts, and only by appending or formatting.");
     }
 
+    /** Reports a predicate that cannot work in the way in which its library runs it. */
+    public static CheckResult broken(CheckResult found, String message, String fix) {
+        return report(found, Rule.MissingEpochPredicate, message, fix);
+    }
+
     private static CheckResult report(CheckResult found, Rule rule, String message, String fix) {
         List<Finding> findings = new ArrayList<>();
         List<WriteSite> sites = new ArrayList<>();

@@ -3,8 +3,10 @@ package dev.fencing.code.checks.advice;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.table.TableName;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +45,26 @@ public final class Initiators {
 
     public boolean areOnly(Kind kind, Member member) {
         return of(member).equals(Set.of(kind));
+    }
+
+    /** Whether every chain of callers leads to a request, or to a non-job writer of the table. */
+    boolean areNoJobs(Member start, TableName table) {
+        Roles roles = new Roles(graph.module());
+        Worklist<Member> pending = Worklist.of(List.of(start));
+        for (Member member : pending) {
+            if (roles.nonJobTables(member).keySet().stream().anyMatch(table::matches)
+                    || areOnly(Kind.REQUEST, member)) {
+                continue;
+            }
+            List<CallGraph.Site> callers = graph.callers(member);
+            if (roles.isJob(member)
+                    || callers.isEmpty()
+                    || callers.stream().anyMatch(site -> JobCode.covers(graph, site.caller(), site.call()))) {
+                return false;
+            }
+            callers.forEach(site -> pending.add(site.caller()));
+        }
+        return true;
     }
 
     /** A request that starts a job is not what runs the job's code, so the search ends at job code. */

@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.rule.Finding;
@@ -12,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Replaces the advice to take a claim's epoch in code that only web requests reach. An admin's request has no claim, so
- * its write needs {@code @NonJobWriter}.
+ * Replaces the advice to take a claim's epoch in code that only web requests and non-job writers reach. An admin's
+ * request has no claim, so its write needs {@code @NonJobWriter}.
  */
 public record RequestAdvice(CallGraph graph, Declarations declarations) {
 
@@ -29,20 +30,31 @@ public record RequestAdvice(CallGraph graph, Declarations declarations) {
                 .stream()
                 .filter(FencedTable::hasEpochColumn)
                 .toList();
-        return asksForEpoch && !tables.isEmpty() && Initiators.of(graph).areOnly(Initiators.Kind.REQUEST, member)
-                ? Optional.of(finding.saying(finding.message(), advice(finding, member, tables)))
-                : Optional.empty();
+        if (!asksForEpoch || tables.isEmpty()) {
+            return Optional.empty();
+        }
+        Initiators initiators = Initiators.of(graph);
+        boolean areRequests = initiators.areOnly(Initiators.Kind.REQUEST, member);
+        if (!areRequests
+                && (finding.rule() != Rule.UnfencedWrite
+                        || JobCode.isNonJobWriter(member)
+                        || !initiators.areNoJobs(member, tables.get(0).name()))) {
+            return Optional.empty();
+        }
+        String callers = areRequests
+                ? Initiators.ONLY_REQUESTS
+                : "Only non-job writers reach this code, and they have no claim. ";
+        return Optional.of(finding.saying(finding.message(), callers + advice(finding, member, tables)));
     }
 
     private String advice(Finding finding, Member member, List<FencedTable> tables) {
         String annotation = PathMessages.language(member)
                 .nonJobWriter(tables.size() == 1 ? tables.get(0).name().toString() : "…", false);
-        return Initiators.ONLY_REQUESTS
-                + (finding.rule() == Rule.UnfencedWrite
-                        ? Names.capitalize(new WriterAdvice(graph, PathMessages.language(member))
-                                        .inPlace(member, tables.get(0)))
-                                + ", and leave the epoch column unchanged."
-                        : "Give them a method of their own that leaves the epoch column unchanged, and annotate it with "
-                                + annotation + ".");
+        return finding.rule() == Rule.UnfencedWrite
+                ? Names.capitalize(
+                                new WriterAdvice(graph, PathMessages.language(member)).inPlace(member, tables.get(0)))
+                        + ", and leave the epoch column unchanged."
+                : "Give them a method of their own that leaves the epoch column unchanged, and annotate it with "
+                        + annotation + ".";
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.Initiators;
 import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.advice.PredicateAdvice;
 import dev.fencing.code.checks.advice.RequestAdvice;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.JobCode;
@@ -50,12 +51,14 @@ public final class EpochAdvice {
     private final TransactionModel transactions;
     private final WorkerFacts facts;
     private final RequestAdvice requests;
+    private final PredicateAdvice predicates;
 
     public EpochAdvice(WorkerFacts facts, Declarations declarations) {
         this.graph = facts.graph();
         this.declarations = declarations;
         this.transactions = facts.transactions();
         this.requests = new RequestAdvice(graph, declarations);
+        this.predicates = new PredicateAdvice(graph, declarations, facts.writes());
         this.facts = facts;
     }
 
@@ -73,7 +76,11 @@ public final class EpochAdvice {
     /** Completes a finding about the statement that a mapper file has under an id. */
     public Finding apply(Finding finding, String statement) {
         List<Member> methods = graph.declared(Names.parent(statement), Names.simple(statement));
-        return methods.size() == 1 ? apply(finding, methods.get(0)) : finding;
+        if (methods.size() != 1) {
+            return finding;
+        }
+        Member member = methods.get(0);
+        return requests.apply(finding, member).orElseGet(() -> apply(finding, member));
     }
 
     private Finding apply(Finding finding, Member member) {
@@ -81,7 +88,7 @@ public final class EpochAdvice {
         Finding fitted =
                 finding.rule() != Rule.UnfencedWrite && !finding.causality().equals(Causality.NONE)
                         ? finding
-                        : fitted(finding, member);
+                        : predicates.apply(fitted(finding, member), member);
         if (declarations.claims().isEmpty()) {
             return fitted;
         }

@@ -26,6 +26,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.parse.StatementKinds;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -42,9 +43,6 @@ public record EntityCheck(ProgramIndex module, Declarations declarations) {
 
     private static final Set<String> CASCADES =
             Set.of("ALL", "REMOVE", "MERGE", "DELETE", "DELETE_ORPHAN", "SAVE_UPDATE");
-
-    public static final String REMOVE_CASCADE =
-            "Remove the cascade and orphanRemoval, and write the child rows explicitly.";
 
     /** Checks an entity of a table with an epoch column. {@code flushed} is whether it has a fenced custom update. */
     public void type(MethodState body, Known known, boolean flushed) {
@@ -114,7 +112,7 @@ public record EntityCheck(ProgramIndex module, Declarations declarations) {
                                     annotation.span(),
                                     Optional.of(table),
                                     cascadeMessage(table),
-                                    Optional.of(REMOVE_CASCADE))));
+                                    Optional.of(Messages.keepIndirectWrite(table)))));
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.fencing.code.checks.entities;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.file.FileFindings;
@@ -57,6 +59,9 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
                     saving(bodies).forEach(member -> checkMerges(member, entity, table));
                 } else if (table.hasEpochColumn()) {
                     checkMutable(file, entity, table);
+                    if (FencedEntities.updatesDynamically(entity)) {
+                        saving(bodies).forEach(member -> checkCopies(member, entity, table));
+                    }
                 }
             }
         }
@@ -127,6 +132,57 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
         }
     }
 
+    /** Hibernate compares a detached copy with the current row, so a job's newer value counts as an edit. */
+    private void checkCopies(Member member, Entity entity, FencedTable table) {
+        TypedBody body = orm.graph().body(member);
+        // A job that changes the entity itself needs updatable columns.
+        String mapping = orm.entities().isForLockedLoad(entity, table)
+                ? ""
+                : " Or map each column that only jobs write with @Column(updatable = false).";
+        for (Expression.Call save : saves(member, entity).toList()) {
+            if (!isDetached(body, save, entity) || !new OrmRules(orm).isNonJob(new Mention(member, save), table)) {
+                continue;
+            }
+            List<String> undone = undoneBySave(entity, table);
+            if (!undone.isEmpty()) {
+                findings.add(
+                        member,
+                        Rule.MutableFencedEntity,
+                        save.span(),
+                        table.name(),
+                        "If this row exists, saving a detached "
+                                + entity.in().type().name() + " undoes what a job has written to "
+                                + String.join(", ", undone) + ".",
+                        "Load the entity and change it in one transaction, and create rows with EntityManager.persist."
+                                + mapping);
+            }
+        }
+    }
+
+    /** Whether a save is given an object from outside the program, or a new one that may have the key of a row. */
+    private boolean isDetached(TypedBody body, Expression.Call save, Entity entity) {
+        record Passed(Member to, Change.Origin origin) {}
+        Set<Change.Origin> origins = orm.origins().saved(body, save);
+        Worklist<Passed> pending = Worklist.of(
+                origins.stream().map(each -> new Passed(body.member(), each)).toList());
+        for (Passed passed : pending) {
+            if (passed.origin().source() != Change.Source.PARAMETER) {
+                continue;
+            }
+            List<CallGraph.Site> callers = orm.graph().callers(passed.to());
+            if (callers.isEmpty()) {
+                return true;
+            }
+            for (CallGraph.Site site : callers) {
+                orm.origins()
+                        .passedAt(site, passed.to(), passed.origin())
+                        .forEach(each -> pending.add(new Passed(site.caller(), each)));
+            }
+        }
+        return !orm.origins().mayBeLoaded(body.member(), origins)
+                && !NewRows.areSavedBy(orm, body.member(), save, entity);
+    }
+
     /** No job can write a row between a locking read and the commit. */
     private static boolean mayBeOutdated(Change.Origin origin) {
         return !OrmRules.isLocked(origin) && origin.source() != Change.Source.ROW_LOCKED;
@@ -158,14 +214,19 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
 
     /** Returns the calls of a member that may save an object into an existing row. */
     private List<Expression.Call> merges(Member member, Entity entity) {
+        return saves(member, entity)
+                .filter(call -> !NewRows.areSavedBy(orm, member, call, entity)
+                        || isGivenWithKey(orm.graph().body(member), call))
+                .toList();
+    }
+
+    private Stream<Expression.Call> saves(Member member, Entity entity) {
         TypedBody body = orm.graph().body(member);
         return body.syntax().expressions().stream()
                 .filter(each -> each instanceof Expression.Call || each instanceof Expression.Reference)
                 .map(body.syntax()::asCall)
                 .filter(call -> ManagedEntities.insertsOrUpdates(call.name()) && SavingCalls.saves(body, call))
-                .filter(call -> orm.entities().of(orm.savedType(body, call)).contains(entity))
-                .filter(call -> !NewRows.areSavedBy(orm, member, call, entity) || isGivenWithKey(body, call))
-                .toList();
+                .filter(call -> orm.entities().of(orm.savedType(body, call)).contains(entity));
     }
 
     /** An object from a request may have the key of a row, even if keys are generated. */

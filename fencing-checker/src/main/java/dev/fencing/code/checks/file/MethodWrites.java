@@ -29,10 +29,13 @@ public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
     /** Returns the writes of the method itself, in its body, its annotations or its mapper file. */
     public Stream<Found> in(Callee method) {
         Stream<SqlUse> inBody = summaries.bodies(method).stream().flatMap(body -> body.uses().stream());
-        return Stream.concat(declared.uses(method).stream(), inBody)
-                .flatMap(use -> declared.texts(use)
-                        .flatMap(sql -> sql.writes().stream())
-                        .map(write -> new Found(write, tablesOf(write, use))));
+        return Stream.concat(declared.uses(method).stream(), inBody).flatMap(this::in);
+    }
+
+    public Stream<Found> in(SqlUse use) {
+        return declared.texts(use)
+                .flatMap(sql -> sql.writes().stream())
+                .map(write -> new Found(write, tablesOf(write, use)));
     }
 
     private List<TableName> tablesOf(Write write, SqlUse use) {

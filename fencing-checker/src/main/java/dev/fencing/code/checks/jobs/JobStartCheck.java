@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.jobs;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
@@ -12,13 +13,17 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobStarts;
 import dev.fencing.code.execution.JobStarts.Opener;
 import dev.fencing.code.execution.JobStarts.Start;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.ProxyTracer;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
@@ -80,11 +85,14 @@ public final class JobStartCheck {
                 || (orm.hasTransactionFence() && !orm.declarations().claims().isEmpty())) {
             graph.members(file).forEach(member -> lostUpdates.check(member, findings));
         }
+        if (SourceText.contains(file, "CurrentJob")
+                && orm.declarations().fenced().stream().anyMatch(FencedTable::hasEpochColumn)) {
+            graph.members(file).forEach(member -> new CurrentJobCheck(graph).check(member, findings));
+        }
         for (Member member : isNeeded ? graph.members(file) : List.<Member>of()) {
             jobs.annotation(member)
                     .filter(any -> !jobs.canBeProxied(member))
-                    .ifPresent(annotation ->
-                            findings.put(unproxied(member, annotation).in(file)));
+                    .ifPresent(annotation -> checkUnproxied(member, annotation, findings));
             jobs.annotation(member)
                     .filter(member.method().annotations()::contains)
                     .ifPresent(annotation -> checkBaseClasses(member, annotation, findings));
@@ -133,7 +141,42 @@ public final class JobStartCheck {
     }
 
     private Optional<TableName> firstTable(Member job) {
-        return paths.tables(job).stream().map(FencedTable::name).min(Comparator.comparing(TableName::toString));
+        return paths.tables(job).stream()
+                .map(FencedTable::name)
+                .min(Comparator.comparing(TableName::toString))
+                .or(() -> firstWithPredicate(job));
+    }
+
+    /** A write with the epoch predicate has no paths, because it is fenced whoever runs it. */
+    private Optional<TableName> firstWithPredicate(Member job) {
+        return Worklist.closure(
+                        List.of(job),
+                        member -> Links.of(graph).from(member).stream().map(Links.Link::callee))
+                .stream()
+                .flatMap(member -> new Roles(graph.module()).fencedWrite(member).stream())
+                .flatMap(named -> orm.declarations().fenced().stream()
+                        .filter(table -> named.isEmpty() || named.stream().anyMatch(table.name()::matches)))
+                .filter(FencedTable::hasEpochColumn)
+                .map(FencedTable::name)
+                .min(Comparator.comparing(TableName::toString));
+    }
+
+    /** The paths report its other writes. Without Spring, the annotation does nothing, and the application starts. */
+    private void checkUnproxied(Member job, Annotation annotation, FileFindings findings) {
+        Problem problem = unproxied(job, annotation);
+        Optional<TableName> table =
+                SpringPresence.of(graph).isAbsent(job) || !paths.tables(job).isEmpty()
+                        ? Optional.empty()
+                        : firstWithPredicate(job);
+        table.ifPresentOrElse(
+                name -> findings.add(
+                        job,
+                        Rule.UnfencedWrite,
+                        problem.at(),
+                        name,
+                        problem.message() + " It writes the fenced table " + name + ".",
+                        problem.remedy().orElseThrow()),
+                () -> findings.put(problem.in(job.in().file())));
     }
 
     private void checkProxy(TypedBody body, Expression.Call call, FileFindings findings) {

@@ -34,9 +34,9 @@ public final class ResultCheck {
             KnownWork work) {
         List<Problem> problems = new ArrayList<>();
         for (Statement code : body.code()) {
-            ResultAnalysis analysis = ResultAnalysis.of(code, calls);
+            ResultAnalysis analysis = testedWrites.analyse(body, code, calls);
             if (!analysis.defects().isEmpty() && last.findBatches(body)) {
-                analysis = ResultAnalysis.of(code, calls);
+                analysis = testedWrites.analyse(body, code, calls);
             }
             List<Defect> own = List.copyOf(analysis.defects());
             Stream.concat(own.stream(), calls.defectsInCallees().stream())

@@ -15,6 +15,7 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.BodyCalls;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.FixKind;
@@ -65,6 +66,10 @@ public final class TestedWriteCheck {
         this.entities = queries.declarations();
         this.summaries = summaries;
         this.writers = summaries.reaching(this::writesItself);
+    }
+
+    ResultAnalysis analyse(MethodState body, Statement code, BodyCalls calls) {
+        return ResultAnalysis.of(code, calls, summaries.searchesIn(body));
     }
 
     List<Problem> check(MethodState body, ResultAnalysis analysis, BodyCalls calls) {

@@ -25,6 +25,8 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
@@ -33,7 +35,9 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.fix.Repeats;
 import dev.fencing.rule.message.CallerFixes;
+import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.result.Results;
@@ -119,6 +123,7 @@ public record SqlCheck(
                             .add(each));
         }
         EpochOrigins origins = new EpochOrigins(module, body.file());
+        BrokenStatementCheck broken = new BrokenStatementCheck(module, declarations, use, atUse);
         List<Finding> all = new ArrayList<>();
         for (Finding finding : found.findings()) {
             // Findings are sorted by position, so the two checks may list them in different orders. Pair them by rule.
@@ -150,7 +155,7 @@ public record SqlCheck(
             if (use.is(SqlUse.Trait.UNKNOWN_COLUMNS) && finding.rule() == Rule.EpochNotAdvanced) {
                 placed = unread(placed);
             }
-            if (use.is(SqlUse.Trait.BUILT) && STATEMENT_RULES.contains(placed.rule())) {
+            if (use.is(SqlUse.Trait.BUILT) && (STATEMENT_RULES.contains(placed.rule()) || hasSecondStep(placed))) {
                 Optional<SqlUse.Bound> wrongValue = ofBinding ? Optional.of(others.get(0)) : Optional.empty();
                 placed = withBuilderFix(placed, use, text.atUse().text(), body.place(), wrongValue);
             }
@@ -168,10 +173,17 @@ public record SqlCheck(
                 // An edit for one value of the string may miss or break the others.
                 placed = placed.withoutEdits();
             }
+            if (!ofBinding && (STATEMENT_RULES.contains(placed.rule()) || placed.rule() == Rule.UnfencedWrite)) {
+                placed = broken.withMapping(placed);
+            }
             placed = saves.explain(placed, use);
             all.add(ofBinding ? origins.addTo(placed, others.get(0).at()) : placed);
         }
         if (UnprovedWrites.looksFenced(found)) {
+            Optional<CheckResult> cannotRun = broken.check(found);
+            if (cannotRun.isPresent()) {
+                return cannotRun.get();
+            }
             if (use.is(SqlUse.Trait.INCOMPLETE)) {
                 return UnprovedWrites.unknownSql(found);
             }
@@ -289,6 +301,12 @@ public record SqlCheck(
                 .orElse(queries.declarations().fenced().isEmpty());
     }
 
+    /** Whether a write must move into a fenced method, and its statement must change too. */
+    private static boolean hasSecondStep(Finding finding) {
+        return finding.rule() == Rule.UnfencedWrite
+                && finding.fix().usual().parts().size() > 1;
+    }
+
     /** Rewords the fix in the API of the query builder. */
     private Finding withBuilderFix(
             Finding finding, SqlUse use, String statement, EnclosingMember place, Optional<SqlUse.Bound> wrongValue) {
@@ -300,7 +318,8 @@ public record SqlCheck(
         if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
             return finding;
         }
-        BuilderAdvice advice = new BuilderAdvice(table.get(), place);
+        boolean repeats = finding.fix().partFor(Fix.Caller.REPEATING_JOB).isPresent();
+        BuilderAdvice advice = new BuilderAdvice(repeats ? Repeats.allowedIn(table.get()) : table.get(), place);
         if (wrongValue.isPresent()) {
             return advice.replacingValue(finding, wrongValue.get().source());
         }
@@ -309,7 +328,12 @@ public record SqlCheck(
         String written = file.written(use.at());
         String library = use.library().map(Library::name).orElse("");
         String said = advice.describe(library, statement, attribute, written);
-        return finding.saying(finding.message(), said);
+        Fix fix = hasSecondStep(finding)
+                ? Fix.of(finding.fix().parts().get(0).text()).and(Fix.Caller.ANY, said)
+                : Fix.of(said);
+        return finding.withFix(
+                hasSecondStep(finding) ? finding.fixKind() : FixKind.OTHER,
+                repeats ? fix.and(Fix.Caller.REPEATING_JOB, Messages.REENTRANT) : fix);
     }
 
     /** Whether SQL is that of an entity's {@code @SQLDelete}. On a collection, it would run without any call. */
@@ -374,7 +398,9 @@ public record SqlCheck(
                     "Use a statement that leaves out the epoch column.");
         }
         String message = table + by + ", whose generated SQL has no epoch predicate.";
-        return finding.saying(message, "Use an explicit statement with the epoch predicate" + where);
+        // A repository's derived method can itself be a non-job writer, if its callers have no epoch.
+        return finding.saying(message, "Use an explicit statement with the epoch predicate" + where)
+                .fixedBy(place.in().isInterface() && place.method().isEmpty() ? FixKind.TAKE_EPOCH : FixKind.OTHER);
     }
 
     private static String bindingFix(MethodState body, SqlUse use) {

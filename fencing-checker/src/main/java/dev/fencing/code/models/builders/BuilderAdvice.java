@@ -62,15 +62,21 @@ public final class BuilderAdvice {
     String forTables(String statement, String written) {
         String name = table.name().name();
         String constant = name.toUpperCase(Locale.ROOT);
+
         String column = statement.contains(name + ".") || written.contains(constant)
                 ? constant + "." + table.epochColumn().toUpperCase(Locale.ROOT)
                 : field() + "(\"" + table.epochColumn() + "\", "
                         + Language.of(file.path()).classArgument("Long") + ")";
-        if (statement.startsWith("INSERT")) {
+        String compares = column + (isStrict() ? ".lt(" : ".le(") + token + ")";
+        if (statement.contains(" DO UPDATE SET ")) {
+            // PostgreSQL needs the table's name in the condition, and allows none in an assignment.
+            String ofTable = compares.replace("(\"", "(\"" + name + ".");
+            return "Use .set(" + column + ", " + token + ") for the new row, and again last in the update. Then add "
+                    + (isRestricted(statement) ? ".and(" : ".where(") + ofTable + ").";
+        } else if (statement.startsWith("INSERT")) {
             return "Add .set(" + column + ", " + token + "), or " + column + " to its columns and " + token
                     + " to each row of its values.";
         }
-        String compares = column + (isStrict() ? ".lt(" : ".le(") + token + ")";
         return added(
                 statement,
                 table.epochColumn(),

@@ -1,0 +1,152 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.JobAdvice;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.ProxyTracer;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.RequestHandlers;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.async.AsyncOperators;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Rule;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reports {@code CurrentJob.execution().orElseThrow()} where a timer, a listener or a request reaches it without a job,
+ * so that it always throws. Callers that are unknown are not reported.
+ */
+record CurrentJobCheck(CallGraph graph) {
+
+    void check(Member member, FileFindings findings) {
+        TypedBody body = graph.body(member);
+        for (Expression.Call call : body.syntax().calls()) {
+            if (asksForJob(body, call)
+                    && isRequired(body, call)
+                    && runsAsItsCaller(body, call, Placements.of(graph).of(member, call))) {
+                startWithoutJob(member)
+                        .ifPresent(start ->
+                                findings.put(problem(call, start).in(member.in().file())));
+            }
+        }
+    }
+
+    private static boolean asksForJob(TypedBody body, Expression.Call call) {
+        return call.name().equals("execution") && ThreadTransactions.isCurrentJob(body.owner(call));
+    }
+
+    /** Whether every use of an optional throws if it is empty. */
+    private static boolean isRequired(TypedBody body, Expression optional) {
+        BodySyntax syntax = body.syntax();
+        List<Expression> uses = syntax.initialized(optional).map(syntax::uses).orElse(List.of(optional));
+        return !uses.isEmpty()
+                && uses.stream()
+                        .allMatch(use -> syntax.calledOn(use)
+                                .filter(next -> next.name().equals("map")
+                                        ? isRequired(body, next)
+                                        : Set.of("orElseThrow", "get").contains(next.name()))
+                                .isPresent());
+    }
+
+    private Optional<Member> startWithoutJob(Member reader) {
+        Worklist<Member> pending = Worklist.of(List.of(reader));
+        for (Member member : pending) {
+            Start start = EntryPoints.of(graph).of(member).orElse(Start.UNKNOWN);
+            if (start == Start.UNPROXIED || member.isCompiled() || providesForNoJob(graph.body(member))) {
+                continue;
+            }
+            if (start == Start.SCHEDULED
+                    || start == Start.LISTENER
+                    || (start != Start.JOB && isTimerOrHandler(member))) {
+                return Optional.of(member);
+            }
+            for (Links.Link link : Links.of(graph).to(member)) {
+                TypedBody caller = graph.body(link.caller());
+                // A job has its lease unless the call bypasses its proxy.
+                boolean takesLease = start == Start.JOB
+                        && ProxyTracer.of(graph)
+                                .withoutProxy(link.caller(), caller.receiver(link.call()))
+                                .isEmpty();
+                if (link.certain() && !takesLease && runsAsItsCaller(caller, link.call(), link.places())) {
+                    pending.add(link.caller());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isTimerOrHandler(Member member) {
+        return member.hasBody()
+                && graph.methodAnnotations(member)
+                        .anyMatch(each -> BackgroundWork.isSchedule(each) || RequestHandlers.isHandler(each));
+    }
+
+    /** Whether code tests for a job, handles the lack of one, or enters one without a callback. */
+    private boolean providesForNoJob(TypedBody body) {
+        return body.syntax().calls().stream()
+                        .anyMatch(call -> testsForJob(body, call)
+                                || (FencingRuntime.presentsEpoch(body.owner(call), call.name())
+                                        && call.arguments().stream().noneMatch(Trees::isFunction)))
+                || body.syntax()
+                        .nodes(Statement.Catch.class)
+                        .flatMap(clause -> clause.types().stream())
+                        .anyMatch(type -> Names.simple(type).equals("NoSuchElementException"));
+    }
+
+    /** The test may be in a helper whose result is used, such as {@code inJob()}. */
+    private boolean testsForJob(TypedBody body, Expression.Call call) {
+        if (asksForJob(body, call)) {
+            return !isRequired(body, call);
+        }
+        return body.syntax().isUsed(call)
+                && body.targetsWithBody(call).stream()
+                        .map(graph::body)
+                        .anyMatch(helper -> helper.syntax().calls().stream()
+                                .anyMatch(each -> asksForJob(helper, each) && !isRequired(helper, each)));
+    }
+
+    /** Whether code has no job if its method has none. A callback that is stored may run in any job. */
+    private boolean runsAsItsCaller(TypedBody body, Expression code, Set<Placement> places) {
+        boolean isTask = body.syntax()
+                .enclosingClosure(code)
+                .flatMap(body.syntax()::consumer)
+                .filter(AsyncOperators::startsTask)
+                .isPresent();
+        return places.stream()
+                .anyMatch(place ->
+                        EntryPoints.of(graph).at(body.member(), code, place).isEmpty()
+                                && (place != Placement.ELSEWHERE || isTask));
+    }
+
+    private Problem problem(Expression.Call call, Member start) {
+        boolean isRequest = graph.methodAnnotations(start).anyMatch(RequestHandlers::isHandler);
+        boolean isListener = EntryPoints.of(graph).of(start).equals(Optional.of(Start.LISTENER));
+        return new Problem(
+                        Rule.EpochNotFromClaim,
+                        call.span(),
+                        PathMessages.name(start)
+                                + " reaches this code without a job, so there is no epoch, and it always throws.",
+                        isRequest
+                                ? "Let the request call a @FencedJob method of another bean. Or give it a @NonJobWriter method that leaves the epoch column unchanged."
+                                : new JobAdvice(graph).takeLease(start, isListener))
+                .fixedBy(FixKind.GET_CLAIM);
+    }
+}

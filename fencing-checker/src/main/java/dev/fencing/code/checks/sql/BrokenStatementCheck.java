@@ -1,0 +1,142 @@
+package dev.fencing.code.checks.sql;
+
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.fence.FenceProof;
+import dev.fencing.proof.fence.Verdict;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.fix.Repeats;
+import dev.fencing.rule.message.Language;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.result.UnprovedWrites;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reports a statement that has the epoch predicate, but that its library cannot run as it is written. */
+record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlUse use, ParsedSql sql) {
+
+    private record Unmapped(Entity entity, String attribute, String column) {
+        String fix() {
+            String mapping = "@Column(name = \"" + column + "\", insertable = false, updatable = false) ";
+            boolean isKotlin = Language.of(entity.in().file().path()) == Language.KOTLIN;
+            return "Use a native query, or give " + entity.in().type().name() + " this attribute: " + mapping
+                    + (isKotlin ? "var " + attribute + ": Long = 0" : "long " + attribute + ";");
+        }
+    }
+
+    /** Returns the result that replaces that of a statement whose SQL is fenced. */
+    Optional<CheckResult> check(CheckResult fenced) {
+        if (use.is(SqlUse.Trait.CHECKED_ELSEWHERE)) {
+            return Optional.empty();
+        }
+        if (use.is(SqlUse.Trait.BUILT) && sql.writes().stream().anyMatch(this::setsEpochTooEarly) && runsOnMySql()) {
+            return Optional.of(UnprovedWrites.broken(
+                    fenced,
+                    "This upsert never updates the columns that it sets after the epoch. On MySQL, the condition moves into each assignment, and then sees the new epoch.",
+                    "Set the epoch last."));
+        }
+        return unmapped()
+                .map(missing -> UnprovedWrites.broken(
+                        fenced,
+                        "This query cannot run, because "
+                                + missing.entity().in().type().name() + " has no attribute " + missing.attribute()
+                                + ".",
+                        missing.fix()));
+    }
+
+    /** Completes a fix that uses an attribute which the entity lacks. */
+    Finding withMapping(Finding finding) {
+        return unmapped()
+                .map(missing ->
+                        finding.withFix(finding.fixKind(), finding.fix().and(Fix.Caller.ANY, "-- " + missing.fix())))
+                .orElse(finding);
+    }
+
+    private Optional<Unmapped> unmapped() {
+        if (use.language() != Operation.Language.ENTITIES || use.generated().isPresent()) {
+            return Optional.empty();
+        }
+        Entities entities = Entities.of(module);
+        List<Entity> written = sql.writes().stream()
+                .flatMap(write -> Target.tableOf(write).stream())
+                .flatMap(name ->
+                        entities.all().stream().filter(each -> each.name().equalsIgnoreCase(name.name())))
+                .toList();
+        if (written.size() != 1) {
+            return Optional.empty();
+        }
+        Entity entity = written.get(0);
+        return entity.rows().stream()
+                .flatMap(name -> declarations.fenced(name).stream())
+                .filter(FencedTable::hasEpochColumn)
+                .limit(1)
+                .flatMap(table -> Stream.concat(Stream.of(table.epochColumn()), table.sequenceColumn().stream()))
+                .map(column -> new Unmapped(entity, entities.attribute(entity, column), column))
+                .filter(each -> lacks(entity, each.attribute()))
+                .findFirst();
+    }
+
+    /** Hibernate also resolves the attributes of subclasses. A path into an embedded object has been found. */
+    private boolean lacks(Entity entity, String attribute) {
+        return !attribute.contains(".")
+                && Stream.concat(Stream.of(entity), Entities.of(module).below(entity.className()).stream())
+                        .flatMap(each -> module.withSupertypes(each.className()).stream())
+                        .filter(type -> !LibraryTypes.isStandard(type))
+                        .noneMatch(type -> mayDeclare(type, attribute));
+    }
+
+    private boolean mayDeclare(String type, String attribute) {
+        Known known = module.mappedType(type).orElse(null);
+        if (known == null) {
+            return module.signature(type).filter(Known::isInterface).isEmpty();
+        }
+        return known.fields()
+                .filter(each -> each.field().name().equals(attribute))
+                .findFirst()
+                .map(field -> Attribute.of(module, field).isPersistent())
+                .orElseGet(() -> known.type().methods().stream()
+                        .anyMatch(getter -> Names.property(getter.name()).equals(attribute)));
+    }
+
+    private boolean setsEpochTooEarly(Write write) {
+        FencedTable table = Target.tableOf(write).flatMap(declarations::fenced).orElse(null);
+        if (table == null
+                || !(write instanceof Write.Insert insert
+                        && insert.onExisting() instanceof Write.OnExisting.Updates update)) {
+            return false;
+        }
+        boolean dataFollows = update.assignments().stream()
+                .map(Assignment::column)
+                .dropWhile(column -> !column.equals(table.epochColumn()))
+                .anyMatch(column -> !column.equals(table.epochColumn()));
+        // A comparison with <= still holds for the new epoch.
+        return dataFollows
+                && table.sequenceColumn().isEmpty()
+                && FenceProof.prove(insert, Repeats.refusedIn(table), ProofRules.CODE, declarations)
+                        instanceof Verdict.Fenced;
+    }
+
+    /** The rendered statement is in PostgreSQL's syntax whatever the database, so its own dialect says nothing. */
+    private boolean runsOnMySql() {
+        return Set.of("mysql", "mariadb")
+                .contains(module.sql().parse(SqlText.of("")).dialect().id());
+    }
+}

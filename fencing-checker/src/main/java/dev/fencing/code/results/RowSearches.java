@@ -1,0 +1,14 @@
+package dev.fencing.code.results;
+
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import java.util.Optional;
+
+/** Knows the conditions of one body that look for the row of a write. */
+@FunctionalInterface
+public interface RowSearches {
+    RowSearches NONE = (write, condition) -> Optional.empty();
+
+    /** Returns the value of such a condition after the row has refused the write. Empty for any other condition. */
+    Optional<Boolean> afterRefusal(Span write, Expression condition);
+}

@@ -1,0 +1,285 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.DerivedQuery;
+import dev.fencing.code.library.EntityMapping;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.results.CallFacts;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.claim.ClaimOutput;
+import dev.fencing.rule.check.SelectedRows;
+import dev.fencing.rule.check.StatementRole;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.table.TableName;
+import dev.fencing.text.Expansion;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds the row that a call writes or looks for, in terms of the calling method's variables. */
+record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, List<SqlUse>> declared) {
+
+    /** The rows of a table with these values. A value that is not known is empty. */
+    record Row(TableName table, Map<String, Optional<KeyValue>> key) {
+        Row at(TypedBody caller, Expression.Call call, TypedBody callee) {
+            Map<String, Optional<KeyValue>> passed = new HashMap<>();
+            key.forEach((column, value) -> passed.put(column, value.flatMap(each -> each.at(caller, call, callee))));
+            return new Row(table, passed);
+        }
+
+        boolean includes(Row other) {
+            return table.equals(other.table)
+                    && !key.containsValue(Optional.<KeyValue>empty())
+                    && other.key.entrySet().containsAll(key.entrySet());
+        }
+    }
+
+    /** A query for a row, with what it gives if there is none. */
+    record Search(Row row, NoRow otherwise) {}
+
+    /** A statement, with the method whose variables are bound to it. */
+    private record Bound(Member member, SqlUse use, ParsedSql sql) {}
+
+    /** Returns the row whose refusal a call reports, if there is only one. */
+    Optional<Row> written(MethodState body, Expression.Call call, Set<Member> visited) {
+        if (!body.executedBy(call).isEmpty()) {
+            return executed(body, call).flatMap(this::written);
+        }
+        TypedBody caller = graph.body(body.types().member());
+        return target(caller, call)
+                .filter(visited::add)
+                .flatMap(callee -> writtenIn(callee, visited).map(row -> row.at(caller, call, graph.body(callee))));
+    }
+
+    /** Returns the row that a library, a mapper or a repository looks for in this call. */
+    Optional<Search> searched(MethodState body, Expression.Call call) {
+        if (!body.executedBy(call).isEmpty()) {
+            Operation.Outcome outcome = body.executedBy(call).get(0).outcome();
+            return executed(body, call)
+                    .flatMap(query -> searched(query, output -> NoRow.ofLibrary(body.types(), call, outcome, output)));
+        }
+        TypedBody caller = graph.body(body.types().member());
+        if (caller.targets(call).isEmpty()) {
+            return derived(caller, call);
+        }
+        return target(caller, call).filter(method -> !method.hasBody()).flatMap(method -> {
+            Callee callee = graph.module().methods().callee(method);
+            return declared.apply(callee).isEmpty()
+                    ? derived(caller, call)
+                    : only(method, declared.apply(callee))
+                            .flatMap(query ->
+                                    searched(query, output -> NoRow.ofDeclared(graph.module(), callee, output)))
+                            .map(found ->
+                                    new Search(found.row().at(caller, call, graph.body(method)), found.otherwise()));
+        });
+    }
+
+    /** Returns the one method that a call runs, unless a cache or a fallback may answer for it. */
+    Optional<Member> target(TypedBody caller, Expression.Call call) {
+        List<Member> bodies = caller.targetsWithBody(call);
+        return only(bodies.isEmpty() ? caller.targets(call) : bodies)
+                .filter(method -> graph.annotations(method).stream()
+                                .noneMatch(each -> SpringTransactions.intercepts(Names.simple(each.type())))
+                        && graph.methodAnnotations(method).noneMatch(SpringTransactions::intercepts));
+    }
+
+    private Optional<Row> writtenIn(Member method, Set<Member> visited) {
+        Callee callee = graph.module().methods().callee(method);
+        if (!method.hasBody()) {
+            return only(method, declared.apply(callee)).flatMap(this::written);
+        }
+        return summaries.body(callee).flatMap(body -> {
+            CallFacts facts = summaries.facts(body);
+            return only(body.callsInOrder().stream()
+                            .filter(call -> facts.summary(call).result().isPresent()
+                                    || facts.summary(call).hides())
+                            .toList())
+                    .flatMap(write -> written(body, body.types().syntax().asCall(write), visited));
+        });
+    }
+
+    private Optional<Row> written(Bound statement) {
+        return only(statement.sql().writes())
+                .flatMap(SelectedRows::of)
+                .map(rows -> row(rows, statement))
+                .filter(row -> epochColumn(row).isPresent());
+    }
+
+    private Optional<Search> searched(Bound query, Function<ClaimOutput, NoRow> otherwise) {
+        return SelectedRows.lookup(query.sql()).flatMap(lookup -> {
+            Optional<Entity> entity = entity(lookup.rows(), query);
+            Row row = row(lookup.rows(), query);
+            // A NULL in any other column could look like a missing row.
+            boolean hasValue = lookup.column()
+                    .map(name -> column(entity, name))
+                    .map(name -> row.key().containsKey(name) || epochColumn(row).equals(Optional.of(name)))
+                    .orElse(true);
+            return hasValue && entity.map(this::showsEveryRow).orElse(true)
+                    ? Optional.of(new Search(row, otherwise.apply(lookup.output())))
+                    : Optional.empty();
+        });
+    }
+
+    /** Spring Data derives {@code existsById}, {@code findById} and {@code existsByShopAndSku} from their names. */
+    private Optional<Search> derived(TypedBody caller, Expression.Call call) {
+        Optional<Entity> entity = caller.stored(caller.type(caller.receiver(call)))
+                .flatMap(type -> Entities.of(graph.module()).of(type.name()))
+                .filter(this::showsEveryRow);
+        List<String> parts = DerivedQuery.ofKnownQuery(call.name())
+                .map(DerivedQuery::requiredParts)
+                .orElse(List.of());
+        boolean exists = call.name().startsWith("existsBy");
+        boolean finds = call.name().equals("findById") && caller.targets(call).isEmpty();
+        if (entity.isEmpty()
+                || !(exists || finds)
+                || parts.isEmpty()
+                || parts.size() != call.arguments().size()) {
+            return Optional.empty();
+        }
+        Map<String, Optional<KeyValue>> key = new HashMap<>();
+        for (int i = 0; i < parts.size(); i++) {
+            String part = parts.get(i);
+            Optional<Attribute> attribute = only(attributes(entity.get())
+                    .filter(each -> parts.equals(List.of("Id"))
+                            ? each.annotation("Id").isPresent()
+                            : each.name().equalsIgnoreCase(part))
+                    .toList());
+            if (attribute.isEmpty()) {
+                return Optional.empty();
+            }
+            key.merge(
+                    column(entity, attribute.get().name()),
+                    KeyValue.of(caller, call.arguments().get(i)),
+                    (one, other) -> Optional.empty());
+        }
+        return table(entity.get()).map(table -> new Search(new Row(table, key), exists ? NoRow.FALSE : NoRow.EMPTY));
+    }
+
+    private Row row(SelectedRows rows, Bound statement) {
+        Optional<Entity> entity = entity(rows, statement);
+        Map<String, Optional<KeyValue>> key = new HashMap<>();
+        rows.values().forEach((name, term) -> key.put(column(entity, name), value(term, statement)));
+        return new Row(entity.flatMap(this::table).orElse(rows.table()), key);
+    }
+
+    private Optional<KeyValue> value(Term term, Bound statement) {
+        if (!(term instanceof Term.Parameter parameter)) {
+            return Optional.of(KeyValue.literal(term.toString()));
+        }
+        Member member = statement.member();
+        TypedBody body = graph.body(member);
+        StatementRole.Bind bind = SelectedRows.bind(statement.sql(), parameter);
+        Optional<SqlUse.Bound> bound =
+                statement.use().bound(bind.name(), bind.ordinal(), Placeholders.in(statement.sql()));
+        // An array, a map or a bean binds several values at one place, so only a single value counts.
+        if (!member.hasBody()) {
+            return bound.flatMap(each -> member.method().parameters().stream()
+                            .filter(own -> own.span().equals(each.at()) && Containers.isValue(own.type()))
+                            .findFirst())
+                    .map(own -> KeyValue.of(body.syntax().declaredBy(own)));
+        }
+        return bound.filter(SqlUse.Bound::exact)
+                .flatMap(each -> summaries
+                        .body(graph.module().methods().callee(member))
+                        .flatMap(state -> new ClaimValues(state).traced())
+                        .flatMap(values -> values.argumentAt(each.at())))
+                .filter(argument -> !Containers.isContainer(body.type(argument).name())
+                        && !graph.isApplication(body.type(argument).name()))
+                // A statement that is prepared step by step may have been bound before its variable changed.
+                .filter(argument -> !body.syntax().isReassigned(argument)
+                        || statement.use().at().contains(argument.span()))
+                .flatMap(argument -> KeyValue.of(body, argument));
+    }
+
+    private Optional<Bound> executed(MethodState body, Expression call) {
+        return only(
+                body.types().member(),
+                body.executedBy(call).stream().map(MethodState.Execution::use).toList());
+    }
+
+    private Optional<Entity> entity(SelectedRows rows, Bound statement) {
+        return statement.use().language() == Operation.Language.ENTITIES
+                ? only(Entities.of(graph.module()).all().stream()
+                        .filter(each ->
+                                each.name().equalsIgnoreCase(rows.table().name()))
+                        .toList())
+                : Optional.empty();
+    }
+
+    /** The query of a subclass also tests the discriminator. */
+    private boolean showsEveryRow(Entity entity) {
+        List<Known> types = mappedTypes(entity).toList();
+        return table(entity).isPresent()
+                && types.stream()
+                                .filter(type -> Trees.hasAnnotation(type.type().annotations(), "Entity"))
+                                .count()
+                        <= 1
+                && Stream.concat(
+                                types.stream().flatMap(type -> type.type().annotations().stream()),
+                                attributes(entity).flatMap(each -> each.annotations().stream()))
+                        .noneMatch(each -> EntityMapping.hidesRows(Names.simple(each.type())));
+    }
+
+    private Optional<TableName> table(Entity entity) {
+        return only(entity.rows().stream()
+                .filter(name -> summaries.sql().outcomes().epochColumn(name).isPresent())
+                .toList());
+    }
+
+    private String column(Optional<Entity> entity, String name) {
+        return entity.stream()
+                .flatMap(this::attributes)
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst()
+                .map(each -> Entities.of(graph.module())
+                        .column(each.owner(), each.name())
+                        .toLowerCase(Locale.ROOT))
+                .orElse(name);
+    }
+
+    private Stream<Attribute> attributes(Entity entity) {
+        return mappedTypes(entity).flatMap(Known::fields).map(field -> Attribute.of(graph.module(), field));
+    }
+
+    private Stream<Known> mappedTypes(Entity entity) {
+        return graph.module().withSupertypes(entity.className()).stream()
+                .flatMap(type -> graph.module().mappedType(type).stream());
+    }
+
+    private Optional<String> epochColumn(Row row) {
+        return summaries.sql().outcomes().epochColumn(row.table());
+    }
+
+    private Optional<Bound> only(Member member, List<SqlUse> uses) {
+        return only(uses)
+                .flatMap(use -> only(Expansion.of(use.text()))
+                        .flatMap(text -> MapperScripts.of(text, use.language()))
+                        .flatMap(CallRows::only)
+                        .map(text -> new Bound(member, use, graph.module().sql().parse(text.atUse()))));
+    }
+
+    static <T> Optional<T> only(List<T> all) {
+        return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+    }
+}

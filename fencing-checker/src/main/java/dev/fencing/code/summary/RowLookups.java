@@ -1,0 +1,197 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.EmptyRows;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides a test that looks for the row of a refused write.
+ *
+ * <pre>{@code
+ * if (sellers.rate(id, epoch) == 0 && sellers.existsById(id)) throw …
+ * }</pre>
+ *
+ * <p>A row that has refused a write exists. A later query finds it if it requires nothing but some of the write's own
+ * equalities. So the other branch is that of a missing row, after which the job may go on.
+ */
+record RowLookups(CallRows rows) {
+
+    /** What an expression is if the row exists. */
+    private enum Value {
+        TRUE,
+        FALSE,
+        POSITIVE,
+        NOT_EMPTY,
+        CURSOR,
+        NOT_NULL,
+        UNKNOWN;
+
+        static Value of(boolean truth) {
+            return truth ? TRUE : FALSE;
+        }
+
+        boolean isTruth() {
+            return this == TRUE || this == FALSE;
+        }
+    }
+
+    private record Found(CallRows.Row row, Expression.Call query, Value value) {
+        Found giving(Value other) {
+            return new Found(row, query, other);
+        }
+    }
+
+    /** Returns the value of a condition after the write at a position was refused, if that decides it. */
+    Optional<Boolean> afterRefusal(MethodState body, Span origin, Expression condition) {
+        Expression.Call write = body.types().syntax().calls().stream()
+                .filter(call -> call.span().equals(origin))
+                .findFirst()
+                .orElse(null);
+        if (write == null) {
+            return Optional.empty();
+        }
+        return evaluate(body, condition, Set.of())
+                .filter(found -> found.value().isTruth()
+                        && follows(body, write, found)
+                        && rows.written(body, write, new HashSet<>())
+                                .filter(found.row()::includes)
+                                .isPresent())
+                .map(found -> found.value() == Value.TRUE);
+    }
+
+    /** Whether the query runs after the write, in the same iteration, and with unchanged values. */
+    private boolean follows(MethodState body, Expression write, Found found) {
+        Span query = found.query().span();
+        TypedBody typed = rows.graph().body(body.types().member());
+        return write.span().end() <= query.start()
+                && typed.syntax()
+                        .nodes(Statement.Loop.class)
+                        .allMatch(loop ->
+                                loop.span().contains(query) == loop.span().contains(write.span()))
+                && found.row().key().values().stream()
+                        .flatMap(Optional::stream)
+                        .allMatch(value -> value.isKeptIn(
+                                typed, new Span(write.span().start(), query.end()), List.of(write, found.query())));
+    }
+
+    private Optional<Found> evaluate(MethodState body, Expression code, Set<Member> callers) {
+        Budget.spend(10);
+        BodySyntax syntax = body.types().syntax();
+        if (code instanceof Expression.Cast cast) {
+            return evaluate(body, cast.value(), callers);
+        } else if (code instanceof Expression.Operation operation) {
+            return operation(body, operation, callers);
+        } else if (code instanceof Expression.Call call) {
+            return call(body, call, callers);
+        }
+        // An earlier use may have emptied a list, or moved a cursor.
+        boolean isFirstUse = syntax.usesOf(code)
+                .allMatch(use -> use.span().start() >= code.span().start());
+        return syntax.initialValue(code)
+                .filter(value -> !syntax.isReassigned(code)
+                        && value.span().end() <= code.span().start())
+                .flatMap(value -> evaluate(body, value, callers))
+                .filter(found -> isFirstUse || (found.value() != Value.NOT_EMPTY && found.value() != Value.CURSOR));
+    }
+
+    private Optional<Found> operation(MethodState body, Expression.Operation operation, Set<Member> callers) {
+        String operator = operation.operator();
+        List<Expression> operands = operation.operands();
+        Found first = operands.isEmpty() || operands.size() > 2
+                ? null
+                : evaluate(body, operands.get(0), callers).orElse(null);
+        if (first == null) {
+            return Optional.empty();
+        }
+        Value left = first.value();
+        Expression right = operands.get(operands.size() - 1);
+        if (left.isTruth() && operator.startsWith("!") && operands.size() == 1) {
+            return Optional.of(first.giving(Value.of(left == Value.FALSE)));
+        } else if (left.isTruth() && (operator.equals("&&") || operator.equals("||"))) {
+            return left == Value.of(operator.equals("||"))
+                    ? Optional.of(first)
+                    : evaluate(body, right, callers)
+                            .filter(second -> second.query().equals(first.query()));
+        }
+        String test = operator
+                + (right instanceof Expression.Value literal
+                        ? literal.asWritten().replace("L", "")
+                        : "");
+        return Optional.of(first.giving(
+                switch (test) {
+                    case "==null", "!=null" -> left == Value.UNKNOWN ? left : Value.of(operator.equals("!="));
+                    case "!=0", ">0", ">=1" -> left == Value.POSITIVE ? Value.TRUE : Value.UNKNOWN;
+                    case "==0", "<=0", "<1" -> left == Value.POSITIVE ? Value.FALSE : Value.UNKNOWN;
+                    default -> Value.UNKNOWN;
+                }));
+    }
+
+    private Optional<Found> call(MethodState body, Expression.Call call, Set<Member> callers) {
+        TypedBody caller = rows.graph().body(body.types().member());
+        if (!caller.targetsWithBody(call).isEmpty()) {
+            return rows.target(caller, call)
+                    .filter(helper -> !callers.contains(helper))
+                    .flatMap(helper -> result(helper, callers)
+                            .map(found -> new Found(
+                                    found.row().at(caller, call, rows.graph().body(helper)), call, found.value())));
+        } else if (call.name().equals("equals")
+                && call.arguments().size() == 1
+                && SourceText.compact(body.file(), caller.receiver(call).span()).equals("Boolean.TRUE")) {
+            return evaluate(body, call.arguments().get(0), callers)
+                    .filter(found -> found.value().isTruth());
+        }
+        return rows.searched(body, call)
+                .map(search -> new Found(search.row(), call, withRow(search.otherwise())))
+                .filter(found -> found.value() != Value.UNKNOWN)
+                .or(() -> call.receiver()
+                        .flatMap(result -> evaluate(body, result, callers))
+                        .map(found -> found.giving(
+                                call.arguments().isEmpty() ? answer(found.value(), call.name()) : Value.UNKNOWN)));
+    }
+
+    private Optional<Found> result(Member helper, Set<Member> callers) {
+        Set<Member> active = new HashSet<>(callers);
+        active.add(helper);
+        return CallRows.only(rows.graph().body(helper).syntax().results(helper.method()))
+                .flatMap(result -> rows.summaries()
+                        .body(rows.graph().module().methods().callee(helper))
+                        .flatMap(body -> evaluate(body, result, active)));
+    }
+
+    private static Value withRow(NoRow without) {
+        return switch (without) {
+            case ZERO -> Value.POSITIVE;
+            case FALSE -> Value.TRUE;
+            case NULL -> Value.NOT_NULL;
+            case EMPTY -> Value.NOT_EMPTY;
+            case EMPTY_CURSOR -> Value.CURSOR;
+            case WRAPPED_ZERO, CONVERTED, EXCEPTION, ANYTHING -> Value.UNKNOWN;
+        };
+    }
+
+    private static Value answer(Value receiver, String method) {
+        if (receiver == Value.CURSOR) {
+            return method.equals("next") ? Value.TRUE : Value.UNKNOWN;
+        } else if (receiver != Value.NOT_EMPTY) {
+            return receiver != Value.NOT_NULL && EmptyRows.requiresRow(method) ? receiver : Value.UNKNOWN;
+        }
+        return switch (EmptyRows.answer(method)) {
+            case EMPTY -> Value.NOT_EMPTY;
+            case TRUE -> Value.FALSE;
+            case FALSE -> Value.TRUE;
+            case ZERO -> Value.POSITIVE;
+            case ITS_ARGUMENT, UNKNOWN -> Value.UNKNOWN;
+        };
+    }
+}

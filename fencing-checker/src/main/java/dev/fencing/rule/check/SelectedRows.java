@@ -1,0 +1,138 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.proof.claim.ClaimOutput;
+import dev.fencing.proof.fence.JobRowCheck;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The rows that a statement selects by equalities, as {@code WHERE shop = ? AND sku = ?} does.
+ *
+ * @param values the parameter or literal that each column must equal
+ */
+public record SelectedRows(TableName table, Map<String, Term> values) {
+
+    /**
+     * A query that finds every row with these values, because it has no other condition.
+     *
+     * @param output whether it returns those rows, or one row with a count or a flag
+     * @param column its first column, unless it returns whole rows or a constant
+     */
+    public record Lookup(SelectedRows rows, ClaimOutput output, Optional<String> column) {}
+
+    /** For an update or delete, which may have further conditions. */
+    public static Optional<SelectedRows> of(Write write) {
+        if (!(write instanceof Write.UpdateOrDelete change)
+                || !change.others().isEmpty()
+                || write.at().has(TokenKind.HOLE)) {
+            return Optional.empty();
+        }
+        return Target.tableOf(write)
+                .map(table -> new SelectedRows(
+                        table,
+                        JobRowCheck.required(
+                                change.target().alias().orElse(table.name()),
+                                conjuncts(change.condition().parts()))));
+    }
+
+    /** Returns the name and the position of a parameter. */
+    public static StatementRole.Bind bind(ParsedSql sql, Term.Parameter parameter) {
+        return StatementRole.bind(sql.tokens(), parameter.token());
+    }
+
+    public static Optional<Lookup> lookup(ParsedSql sql) {
+        Tokens query = sql.tokens();
+        Select select = Query.of(query).plainSelect().orElse(null);
+        if (select == null || select.items().isEmpty() || query.has(TokenKind.HOLE) || !returnsAnyMatch(select)) {
+            return Optional.empty();
+        }
+        if (!select.from().isEmpty()) {
+            return lookup(select);
+        }
+        if (select.items().size() > 1 || !select.where().isEmpty()) {
+            return Optional.empty();
+        }
+        return Query.inExists(select.items().get(0).value())
+                .flatMap(Query::plainSelect)
+                .filter(SelectedRows::returnsAnyMatch)
+                .flatMap(SelectedRows::lookup)
+                .map(inner -> new Lookup(inner.rows(), ClaimOutput.ROW_WITH_COUNT, Optional.empty()));
+    }
+
+    private static Optional<Lookup> lookup(Select select) {
+        TableSource source = select.from().onlySource().orElse(null);
+        if (source == null
+                || select.items().isEmpty()
+                || source.mayReadOldVersions()
+                || source.hasHint("READPAST", "TABLESAMPLE", "SAMPLE", "PARTITION")) {
+            return Optional.empty();
+        }
+        String alias = source.exposedName().orElse("");
+        List<Tokens> tests = conjuncts(List.of(select.where()));
+        Map<String, Term> values = JobRowCheck.required(alias, tests);
+        Tokens item = select.items().get(0).value();
+        boolean counts = item.is(0, "COUNT") && TokenCursor.of(item).endsWithParentheses(1);
+        Tokens value = counts ? item.part(2, item.size() - 1) : item;
+        Term term = TermParser.parse(value);
+        boolean isPlain =
+                value.is(value.size() - 1, "*") || term instanceof Term.Numeral || term instanceof Term.Column;
+        if (!isPlain || values.isEmpty() || values.size() != tests.size()) {
+            return Optional.empty();
+        }
+        Optional<String> column =
+                term instanceof Term.Column named && !named.name().equals(alias)
+                        ? Optional.of(named.name())
+                        : Optional.empty();
+        return source.table()
+                .flatMap(name -> TableName.parse(name.tokens().asWritten()))
+                .map(table -> new Lookup(
+                        new SelectedRows(table, values),
+                        counts ? ClaimOutput.ROW_WITH_COUNT : ClaimOutput.FOUND_ROWS,
+                        column));
+    }
+
+    /** {@code SKIP LOCKED} hides the very row that a newer job is writing. */
+    private static boolean returnsAnyMatch(Select select) {
+        long locks = select.locks().stream()
+                .filter(lock -> lock.complete() && !lock.skipLocked())
+                .count();
+        long limits = select.clauses().stream()
+                .filter(clause -> clause.asWritten().matches("(?i)LIMIT\\s+1"))
+                .count();
+        return select.modifiers().isEmpty()
+                && locks + limits == select.clauses().size();
+    }
+
+    /** Query builders put every condition in parentheses. */
+    private static List<Tokens> conjuncts(List<Tokens> conditions) {
+        List<Tokens> tests = new ArrayList<>();
+        List<Tokens> pending = new ArrayList<>(conditions);
+        while (!pending.isEmpty()) {
+            for (Tokens test : BooleanExpression.conjuncts(pending.remove(pending.size() - 1))) {
+                if (test.size() > 2
+                        && TokenCursor.of(test).endsWithParentheses(0)
+                        && !Query.isEnclosedAt(TokenCursor.of(test), 0)) {
+                    pending.add(test.part(1, test.size() - 1));
+                } else {
+                    tests.add(test);
+                }
+            }
+        }
+        return tests;
+    }
+}
