@@ -7,8 +7,10 @@ import dev.fencing.rule.CallPaths.Place;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Interleaving;
+import dev.fencing.rule.Rule;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.script.Statement;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.EntityName;
 import dev.fencing.table.TableName;
@@ -191,8 +193,11 @@ final class Occurrences {
     /** @param otherwise the hash of version 2, which depends on no name outside Java and Kotlin */
     private Statement statement(String table, Finding at, CharSequence source, Supplier<String> otherwise) {
         Optional<CodeSummary> code = at.code().filter(each -> !each.hash().isEmpty());
+        String today = hash(inBaseline(table), code.map(CodeSummary::hash).orElseGet(otherwise));
         return new Statement(
-                hash(inBaseline(table), code.map(CodeSummary::hash).orElseGet(otherwise)),
+                fingerprints.isEmpty() || fingerprints.contains(today)
+                        ? today
+                        : inFormerDialect(table, at, code.isPresent()).orElse(today),
                 code.map(CodeSummary::sql)
                         .or(() -> at.statement().map(StatementDigest::text))
                         .filter(sql -> !sql.isEmpty())
@@ -200,6 +205,22 @@ final class Occurrences {
                         .orElseGet(() -> BaselineEntry.text(source, at.start())),
                 names.apply(at.path()),
                 at.start());
+    }
+
+    /**
+     * Finds the fingerprint of a statement that ended elsewhere, or could not be parsed, in the dialect of an earlier
+     * release.
+     */
+    private Optional<String> inFormerDialect(String table, Finding at, boolean isInCode) {
+        return at.statement().stream()
+                .map(StatementDigest::formerHash)
+                .flatMap(former -> isInCode
+                        ? Stream.of(Stream.of(former))
+                        : Stream.of(at.rule(), Rule.UnparsableSql)
+                                .map(rule -> Stream.of(rule.id(), at.table().orElse(""), former)))
+                .map(parts -> hash(inBaseline(table), StatementDigest.of(parts).hash()))
+                .filter(fingerprints::contains)
+                .findFirst();
     }
 
     private BaselineEntry entry(String path, Finding finding, String table, Statement statement, Owner owner) {

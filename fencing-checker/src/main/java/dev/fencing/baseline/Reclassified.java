@@ -51,7 +51,12 @@ final class Reclassified {
     List<BaselineEntry> entries(Occurrence found) {
         Stream<BaselineEntry> ofFormer = found.finding().finding().indirection().filter(Indirection::isFormer).stream()
                 .flatMap(this::ofFormerReports);
-        return Stream.of(ofStatement(found), ofOtherClaimRule(found), ofForeignEpoch(found), ofFormer)
+        return Stream.of(
+                        ofStatement(found),
+                        ofOtherClaimRule(found),
+                        ofUnparsable(found),
+                        ofForeignEpoch(found),
+                        ofFormer)
                 .flatMap(each -> each)
                 .toList();
     }
@@ -65,6 +70,20 @@ final class Reclassified {
                         && each.write().equals(today.write())
                         && (each.caller().equals(today.caller())
                                 || each.owner().job().equals(Owner.ANY_CALLER)))
+                .toList();
+        return atFreePlace(found, entries);
+    }
+
+    /** A statement that could not be parsed in another dialect now gets its real rule. A job needs its own entry. */
+    private Stream<BaselineEntry> ofUnparsable(Occurrence found) {
+        BaselineEntry today = found.entry();
+        List<BaselineEntry> entries = byFingerprint.getOrDefault(today.fingerprint(), List.of()).stream()
+                .filter(each -> each.rule().equals(Rule.UnparsableSql.id())
+                        && !each.rule().equals(today.rule())
+                        && each.write().equals(today.write()))
+                .filter(each -> each.caller().equals(today.caller())
+                        || each.owner().job().equals(Owner.ANY_CALLER)
+                        || (each.owner().isOfFinding() && !today.owner().isJob()))
                 .toList();
         return atFreePlace(found, entries);
     }

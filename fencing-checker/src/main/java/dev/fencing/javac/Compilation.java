@@ -209,7 +209,7 @@ final class Compilation {
                 withEnums,
                 outside,
                 List.of(),
-                CompilerOptions.sqlParser(state.errorProneOptions().getFlags()));
+                CompilerOptions.sqlParser(state.errorProneOptions().getFlags(), paths.dependencies()));
         ProgramIndex program = ConfiguredModule.index(module);
         MappedTables.configure(program, naming.prefixes(), table -> false);
         if (isOpenInViewOff) {

@@ -2,9 +2,12 @@ package dev.fencing.javac;
 
 import com.google.errorprone.ErrorProneFlags;
 import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.sql.dialect.Drivers;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,13 +55,17 @@ final class CompilerOptions {
     }
 
     /**
-     * Returns the parser for SQL strings. Without the option, it detects the dialect of each string.
+     * Returns the parser for SQL strings. Without the option, a driver on the class path decides, unless that may be
+     * the class path of tests.
      *
      * @throws DeclarationException if the option names no dialect
      */
-    static SqlParser sqlParser(ErrorProneFlags flags) {
+    static SqlParser sqlParser(ErrorProneFlags flags, Set<Path> classPath) {
+        List<String> drivers = checksTests(flags)
+                ? List.of()
+                : Drivers.among(classPath.stream().map(Path::toString));
         try {
-            return SqlParser.forDialect(flags.get(DIALECT).orElse("auto"));
+            return SqlParser.forDialect(flags.get(DIALECT).orElse("auto"), drivers);
         } catch (IllegalArgumentException unknown) {
             throw new DeclarationException("The option -XepOpt:" + DIALECT + " is invalid. " + unknown.getMessage());
         }

@@ -21,9 +21,11 @@ import java.util.stream.Stream;
  * @param text the beginning of the SQL on one line, for people to read; {@link #equals} ignores it
  * @param holes the source offsets of the parts that are computed at run time; {@link #equals} ignores them
  * @param whole all of the SQL, if it is a string that a program runs; {@link #equals} ignores it
+ * @param formerHash the hash in baselines up to release 0.12.0, which may have ended the statement elsewhere because it
+ *     read another dialect; {@link #equals} ignores it
  */
 public record StatementDigest(
-        String hash, boolean complete, String text, List<Integer> holes, Optional<SqlText> whole) {
+        String hash, boolean complete, String text, List<Integer> holes, Optional<SqlText> whole, String formerHash) {
 
     private static final int LONGEST_TEXT = 200;
 
@@ -32,6 +34,11 @@ public record StatementDigest(
 
     public StatementDigest {
         holes = List.copyOf(holes);
+    }
+
+    /** Creates a digest that is the same in all releases. */
+    public StatementDigest(String hash, boolean complete, String text, List<Integer> holes, Optional<SqlText> whole) {
+        this(hash, complete, text, holes, whole, hash);
     }
 
     /** Creates a digest that keeps only the beginning of its SQL. */
@@ -84,7 +91,9 @@ public record StatementDigest(
                 of(Stream.of(hash, other.hash)).hash,
                 complete && other.complete,
                 text.length() < other.text.length() ? other.text : text,
-                Stream.concat(holes.stream(), other.holes.stream()).distinct().toList());
+                Stream.concat(holes.stream(), other.holes.stream()).distinct().toList(),
+                Optional.empty(),
+                of(Stream.of(formerHash, other.formerHash)).hash);
     }
 
     /** Returns a copy for SQL that only stands in for what a library generates. */

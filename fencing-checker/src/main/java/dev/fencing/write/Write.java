@@ -22,6 +22,11 @@ public sealed interface Write {
      */
     Tokens at();
 
+    /** Whether only another possible dialect reads the write in this way. */
+    default boolean dependsOnDialect() {
+        return this instanceof Unreadable unreadable && unreadable.why() == SyntaxFault.DEPENDS_ON_DIALECT;
+    }
+
     WriteScope writeScope();
 
     /** A write whose table is named in the statement, fully or in part. */

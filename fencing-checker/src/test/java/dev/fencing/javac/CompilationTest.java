@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.Processor;
 import javax.annotation.processing.RoundEnvironment;
@@ -125,6 +126,24 @@ final class CompilationTest {
                 .containsExactly(
                         "Fencing: There is no option -XepOpt:" + option.replaceAll("=.*", "")
                                 + ". Use Fencing:Tables, Fencing:ClaimTables, Fencing:Dialect, Fencing:Baseline, Fencing:Root or Fencing:CheckTests.");
+    }
+
+    @Test
+    void aDriverOnTheClassPathDecidesTheDialect() throws IOException {
+        Path driver = folder.resolve("mysql-connector-j-9.0.jar");
+        new JarOutputStream(Files.newOutputStream(driver), new Manifest()).close();
+        Source quoted = new Source("A", """
+                class A {
+                  void run(java.sql.Statement sql) throws Exception {
+                    sql.execute("SELECT 1 # first; DELETE FROM inventory");
+                  }
+                }
+                """);
+
+        assertThat(errors(List.of(INVENTORY, "-cp", driver.toString()), List.of(), quoted))
+                .isEmpty();
+        assertThat(errors(List.of(INVENTORY, "-cp", folder.toString()), List.of(), quoted))
+                .hasSize(1);
     }
 
     @Test

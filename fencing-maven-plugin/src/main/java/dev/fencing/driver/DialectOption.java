@@ -3,8 +3,9 @@ package dev.fencing.driver;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.DialectByPath;
 import dev.fencing.input.format.DialectChoice;
-import dev.fencing.sql.Dialect;
+import dev.fencing.rule.parse.DialectChooser;
 import dev.fencing.sql.dialect.Dialects;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -13,16 +14,12 @@ public final class DialectOption {
 
     private DialectOption() {}
 
-    public static DialectChoice of(String option) {
+    public static DialectChoice of(String option, List<String> drivers) {
         if (option.isBlank()) {
             throw new ConfigurationException(Option.DIALECT, "is empty: write auto, or leave it out.");
         }
-        if (option.strip().equalsIgnoreCase("auto")) {
-            return new DialectByPath();
-        }
         try {
-            Dialect dialect = Dialects.named(option);
-            return (path, text) -> dialect;
+            return new DialectByPath(new DialectChooser(option, drivers));
         } catch (IllegalArgumentException unknown) {
             throw new ConfigurationException(
                     Option.DIALECT,

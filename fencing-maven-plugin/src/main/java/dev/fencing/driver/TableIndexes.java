@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.sql.dialect.Drivers;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,13 +14,26 @@ import java.util.Optional;
  * @param configured the tables that other POM configuration declares; annotations, libraries and the goal's own options
  *     override them
  * @param unresolved the libraries whose jars are missing, as {@code groupId:artifactId}
+ * @param drivers the databases for which the module has a production driver
  */
-public record TableIndexes(List<Path> built, List<Path> others, Declarations configured, List<String> unresolved) {
+public record TableIndexes(
+        List<Path> built, List<Path> others, Declarations configured, List<String> unresolved, List<String> drivers) {
 
     public TableIndexes {
         built = List.copyOf(built);
         others = List.copyOf(others);
         unresolved = List.copyOf(unresolved);
+        drivers = List.copyOf(drivers);
+    }
+
+    /** Takes all the libraries for those of production. */
+    public TableIndexes(List<Path> built, List<Path> others, Declarations configured, List<String> unresolved) {
+        this(
+                built,
+                others,
+                configured,
+                unresolved,
+                Drivers.among(others.stream().map(Path::toString)));
     }
 
     public TableIndexes(List<Path> built, List<Path> others) {
@@ -41,7 +55,11 @@ public record TableIndexes(List<Path> built, List<Path> others, Declarations con
                 modules.stream()
                         .map(TableIndexes::configured)
                         .reduce(Declarations.none(), (all, next) -> all.and(next.without(all))),
-                List.of());
+                List.of(),
+                modules.stream()
+                        .flatMap(each -> each.drivers.stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Says what is less certain without the unresolved libraries. */

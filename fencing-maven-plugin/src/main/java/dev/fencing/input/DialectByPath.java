@@ -1,18 +1,21 @@
 package dev.fencing.input;
 
 import dev.fencing.input.format.DialectChoice;
+import dev.fencing.rule.parse.DialectChooser;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.ScriptRunner;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.dialect.Dialects;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes a file's dialect from its name or the nearest folder that names a database ({@code schema-postgresql.sql},
- * {@code db/migration/mysql}), or else from its text.
+ * Finds the database that a file's name or nearest folder names ({@code schema-postgresql.sql},
+ * {@code db/migration/mysql}), and leaves the rest of the choice to {@link DialectChooser}.
  */
 public final class DialectByPath implements DialectChoice {
 
@@ -33,12 +36,37 @@ public final class DialectByPath implements DialectChoice {
     private static final Pattern VERSION = Pattern.compile("[0-9]+[a-z]?$");
     private static final Pattern WORD = Pattern.compile("[a-z0-9]+");
 
-    @Override
-    public Dialect of(String path, SqlText text) {
-        return named(path).map(Dialects::named).orElseGet(() -> Dialects.detect(text));
+    /** Matches the name of a migration up to its suffixes, as in {@code V7__from_oracle} or {@code 007-from-oracle}. */
+    private static final Pattern DESCRIPTION =
+            Pattern.compile("(?<![^/])(?:[^/]*__|[vV]?\\d[\\d.]*+)[^/.]*+(?=[^/]*+$)");
+
+    private record Names(Optional<Dialect> named, Optional<Dialect> mentioned) {}
+
+    private final DialectChooser chooser;
+
+    /** A mapper file has many statements. */
+    private final Map<String, Names> byPath = new ConcurrentHashMap<>();
+
+    public DialectByPath(DialectChooser chooser) {
+        this.chooser = chooser;
     }
 
-    /** Returns the dialect that a path names. */
+    @Override
+    public Dialect of(String path, SqlText text) {
+        return of(path, text, ScriptRunner.CLIENT);
+    }
+
+    @Override
+    public Dialect of(String path, SqlText text, ScriptRunner runner) {
+        Names names = byPath.computeIfAbsent(
+                path,
+                key -> new Names(
+                        named(DESCRIPTION.matcher(path).replaceFirst("")).map(Dialects::named),
+                        named(path).map(Dialects::named)));
+        return chooser.of(text, names.named(), names.mentioned(), runner);
+    }
+
+    /** Returns the dialect that any word of a path names. */
     public static Optional<String> named(String path) {
         // Keep the last database name in the path, because it is the nearest to the file.
         String nearest = "";

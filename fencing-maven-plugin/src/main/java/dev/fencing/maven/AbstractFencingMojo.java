@@ -73,8 +73,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     private @Nullable List<@Nullable String> sources;
 
     /**
-     * The dialect of the SQL: {@code auto} (detected per file), {@code postgresql}, {@code mysql}, {@code mariadb},
-     * {@code oracle}, {@code sqlserver}, {@code h2} or {@code sqlite}.
+     * The dialect of the SQL: {@code auto} (from each file's path, the JDBC driver or the syntax), {@code postgresql},
+     * {@code mysql}, {@code mariadb}, {@code oracle}, {@code sqlserver}, {@code h2} or {@code sqlite}.
      */
     @Parameter(property = "fencing.dialect", defaultValue = "auto")
     private String dialect;

@@ -70,7 +70,8 @@ final class BuildDeclarations {
             }
             indexes.addAll(new ModulePom(module).checkedInFolders());
         }
-        return new TableIndexes(indexes, classPath.others(), configured(own, annotated), classPath.unresolved());
+        return new TableIndexes(
+                indexes, classPath.others(), configured(own, annotated), classPath.unresolved(), classPath.drivers());
     }
 
     private Declarations annotated(MavenProject module) {

@@ -3,6 +3,7 @@ package dev.fencing.maven;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.TableIndexes;
 import dev.fencing.guard.run.Dependencies;
+import dev.fencing.sql.dialect.Drivers;
 import dev.fencing.table.Declarations;
 import java.io.File;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +53,7 @@ final class DeclaringPlaces {
         Set<Path> built = new LinkedHashSet<>();
         Set<Path> libraries = new LinkedHashSet<>();
         Set<String> unresolved = new LinkedHashSet<>();
+        Set<String> drivers = new TreeSet<>();
         for (MavenProject module :
                 Stream.concat(Stream.of(project), used.modules().stream()).toList()) {
             // A current index adds what generated sources declare. The compiler plugin sets the artifact's file.
@@ -63,6 +66,13 @@ final class DeclaringPlaces {
             if (own || !session.getProjects().contains(module)) {
                 DependencyResolutionResult result = complete ? dependencies(module) : resolve(module);
                 unresolved.addAll(missing(result.getUnresolvedDependencies(), modules));
+                if (own || used.inMainCode().contains(Reactor.name(module))) {
+                    result.getDependencies().stream()
+                            .filter(each -> own ? !each.getScope().equals("test") : isTransitive(each))
+                            .map(Dependency::getArtifact)
+                            .forEach(each -> Drivers.database(each.getGroupId(), each.getArtifactId())
+                                    .ifPresent(drivers::add));
+                }
                 if (!result.getCollectionErrors().isEmpty()) {
                     // If one POM cannot be read, Maven resolves no jar at all.
                     unresolved.add("the dependencies of " + module.getArtifactId());
@@ -75,8 +85,18 @@ final class DeclaringPlaces {
                         .forEach(each -> libraries.add(each.getFile().toPath()));
             }
         }
+        // The production driver may be in a profile that this build has not activated.
+        project.getModel().getProfiles().stream()
+                .flatMap(profile -> profile.getDependencies().stream())
+                .filter(each -> !"test".equals(each.getScope()))
+                .forEach(each -> Drivers.database(each.getGroupId(), each.getArtifactId())
+                        .ifPresent(drivers::add));
         return new TableIndexes(
-                List.copyOf(built), List.copyOf(libraries), Declarations.none(), List.copyOf(unresolved));
+                List.copyOf(built),
+                List.copyOf(libraries),
+                Declarations.none(),
+                List.copyOf(unresolved),
+                List.copyOf(drivers));
     }
 
     /** Returns the libraries on a module's class path. */

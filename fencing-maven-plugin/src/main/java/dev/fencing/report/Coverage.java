@@ -55,7 +55,7 @@ public record Coverage(
         UNREAD
     }
 
-    /** A file or a part of one. The reason is empty if it was analysed. */
+    /** A file or a part of one. If it was analysed, the reason tells how its SQL was read. */
     public record Input(String path, Status status, String reason, boolean wasRead) {
 
         public Input(String path, Status status, String reason) {

@@ -6,6 +6,7 @@ import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.rule.parse.DialectChooser;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import java.io.IOException;
@@ -257,7 +258,11 @@ class MapperTest {
         Project project = new Project(build, List.of(), List.of(), List.of(other), Map.of(), List.of());
 
         Inputs inputs = InputReader.read(
-                List.of(new Location(own, true)), project, build, StandardCharsets.UTF_8, new DialectByPath());
+                List.of(new Location(own, true)),
+                project,
+                build,
+                StandardCharsets.UTF_8,
+                new DialectByPath(new DialectChooser("auto", List.of())));
 
         assertThat(inputs.statements().get(0).variants())
                 .extracting(source -> source.text().text())

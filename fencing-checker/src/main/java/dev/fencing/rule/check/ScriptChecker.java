@@ -8,6 +8,7 @@ import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.WrittenTable;
+import dev.fencing.rule.message.Advice;
 import dev.fencing.rule.message.WriteKindNames;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.parse.ParsedScript.Step;
@@ -155,7 +156,8 @@ final class ScriptChecker {
      */
     private static boolean runsImmediately(Step step, Write write) {
         Tokens tokens = step.statement().tokens();
-        return write.writeScope().kind() == WriteScope.Kind.SCRIPT && !tokens.is(0, "CREATE") && !tokens.is(0, "ALTER");
+        return write.writeScope().kind() == WriteScope.Kind.SCRIPT
+                && (write.dependsOnDialect() || !tokens.isAny(0, "CREATE", "ALTER"));
     }
 
     private void checkWrites(Step step, Predicate<Write> selected, Predicate<DeclaredTable> isProtected) {
@@ -185,7 +187,9 @@ final class ScriptChecker {
                     .ifPresent(pending -> writeResults.add(pending, true));
         }
         for (WriteChecker.Result result : results) {
-            if (result.reset().isPresent()) {
+            if (write.dependsOnDialect()) {
+                writeResults.addUnlessReported(askingForDialect(result.pending()));
+            } else if (result.reset().isPresent()) {
                 resetRules.add(result.pending(), result.reset().get());
             } else {
                 // Dynamic SQL can have several possible texts. Their writes at one source position count as one.
@@ -199,6 +203,12 @@ final class ScriptChecker {
                 .indirect()
                 .check(step, write, schema(), indirect, isProtected)
                 .forEach(pending -> writeResults.add(pending, write.writeScope().boundElsewhere()));
+    }
+
+    /** Whatever is wrong with a write in another reading, that reading may not be the database's. */
+    private static PendingResult askingForDialect(PendingResult result) {
+        Advice advice = Advice.of("Set the dialect (in Maven, fencing.dialect).");
+        return result.with(result.kind(), result.diagnostic().map(each -> each.withAdvice(advice)));
     }
 
     private void recordIfOld(Step step, Write write, Predicate<DeclaredTable> isProtected) {

@@ -86,6 +86,10 @@ public final class ParsedScript {
         return sql.storedDigest(part);
     }
 
+    public Map<Integer, Tokens> formerExtents() {
+        return sql.formerExtents();
+    }
+
     public SqlSource source() {
         return new SqlSource(path, text(), dialect());
     }

@@ -5,16 +5,18 @@ import dev.fencing.schema.SchemaChanges;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
+import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.dialect.DialectHints;
 import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.psql.PsqlVariables;
 import dev.fencing.sql.script.RowChunks;
 import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.ParsedStatement;
 import dev.fencing.write.Write;
@@ -54,13 +56,14 @@ public final class ParsedSql {
     record Effects(ParsedStatement statement, boolean hasParameters, List<SchemaChange> changes, List<Write> writes) {}
 
     private final SqlText text;
-    private final Dialect dialect;
+    private final Reading dialect;
     private final Kind kind;
     private final Map<Integer, Effects> effects = new HashMap<>();
     private final Map<String, ParsedSql> rewrites = new HashMap<>();
     private final Map<String, List<Tokens>> skippedPsqlValues = new HashMap<>();
     private PsqlVariables.@Nullable Filled substituted;
 
+    private @Nullable OtherReadings others;
     private @Nullable Tokens tokens;
 
     /** The text by which baselines know this one, if that has other literals. */
@@ -68,7 +71,7 @@ public final class ParsedSql {
 
     private ParsedSql(SqlText text, Dialect dialect, Kind kind) {
         this.text = text;
-        this.dialect = dialect;
+        this.dialect = DialectChooser.given(dialect);
         this.kind = kind;
     }
 
@@ -97,10 +100,12 @@ public final class ParsedSql {
     /**
      * Returns the dialect used to compute fingerprints, the hashes by which a baseline recognises findings. For a Java
      * string it is always detected from the text and ignores the dialect option: javac and the Maven plugin share a
-     * baseline, and the option may be set for only one of them.
+     * baseline, and the option may be set for only one of them. The driver never counts.
      */
     public Dialect fingerprintDialect() {
-        return kind == Kind.JAVA_STRING ? Dialects.detect(text) : dialect;
+        return kind == Kind.JAVA_STRING
+                ? DialectHints.stored(text.chars())
+                : dialect.stored().get();
     }
 
     /** Returns the hash of the whole text, for a fingerprint. */
@@ -142,6 +147,25 @@ public final class ParsedSql {
         return StatementDigest.of(same.text(), same.start(), same.end(), stored.fingerprintDialect());
     }
 
+    /**
+     * Returns the extents of the writes, by their source offsets, as the dialect of the fingerprints reads them. It is
+     * empty if they are the same as in this reading, or if the text is long.
+     */
+    Map<Integer, Tokens> formerExtents() {
+        Map<Integer, Tokens> extents = new HashMap<>();
+        Dialect former = fingerprintDialect();
+        if (isShort()
+                && !(former.id().equals(dialect.id())
+                        && substituted().split().ambiguous().isEmpty())) {
+            for (Statement statement : Statements.split(substitutedText(), former)) {
+                ParsedStatement parsed = WriteFinder.parse(statement, former);
+                parsed.writes()
+                        .forEach(write -> extents.putIfAbsent(ParsedScript.start(write.at()), parsed.extentOf(write)));
+            }
+        }
+        return extents;
+    }
+
     private int tokensBefore(int offset) {
         return (int)
                 tokens().list().stream().filter(each -> each.start() < offset).count();
@@ -177,7 +201,14 @@ public final class ParsedSql {
     }
 
     List<Statement> statements() {
-        return substituted().statements();
+        return others().statements();
+    }
+
+    private OtherReadings others() {
+        if (others == null) {
+            others = new OtherReadings(substitutedText(), dialect, substituted().split());
+        }
+        return others;
     }
 
     /** Returns the writes and schema changes of a statement, from the cache if possible. */
@@ -185,7 +216,7 @@ public final class ParsedSql {
         Effects known = effects.get(index);
         if (known == null) {
             Statement statement = statements().get(index);
-            known = parse(statement);
+            known = parse(statement, index);
             if (isShort() && (kind != Kind.SCRIPT || !statement.dataOnly())) {
                 effects.put(index, known);
             }
@@ -203,7 +234,7 @@ public final class ParsedSql {
         if (isShort()) {
             action.accept(effects(index));
         } else {
-            RowChunks.forEach(statements().get(index), dialect, chunk -> action.accept(parse(chunk)));
+            RowChunks.forEach(statements().get(index), dialect, chunk -> action.accept(parse(chunk, index)));
         }
     }
 
@@ -242,9 +273,10 @@ public final class ParsedSql {
         return substituted;
     }
 
-    private Effects parse(Statement statement) {
+    private Effects parse(Statement statement, int index) {
         ParsedStatement parsed = WriteFinder.parse(statement, dialect);
         List<Write> writes = new ArrayList<>(parsed.writes());
+        writes.addAll(others().writesAt(index));
         if (!substituted().unfilled().isEmpty()) {
             skippedSubstitutions(parsed.tokens()).ifPresent(writes::add);
         }

@@ -3,9 +3,9 @@ package dev.fencing.rule.parse;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.PlacedText;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -35,7 +35,7 @@ public final class SqlParser {
 
     /** Returns a parser that detects the dialect of each string. */
     public static SqlParser detectingDialect() {
-        return new SqlParser(Dialects::detect);
+        return forDialect("auto");
     }
 
     /**
@@ -44,8 +44,12 @@ public final class SqlParser {
      * @throws IllegalArgumentException if no dialect has this name
      */
     public static SqlParser forDialect(String name) {
-        Dialect dialect = Dialects.named(name);
-        return dialect.id().equals("auto") ? detectingDialect() : new SqlParser(text -> dialect);
+        return forDialect(name, List.of());
+    }
+
+    /** The same for a program that has production drivers for these databases. */
+    public static SqlParser forDialect(String name, List<String> drivers) {
+        return new SqlParser(new DialectChooser(name, drivers)::of);
     }
 
     public ParsedSql parse(SqlText text) {

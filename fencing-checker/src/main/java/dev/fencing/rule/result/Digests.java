@@ -4,7 +4,9 @@ import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.Tokens;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ final class Digests {
 
     private final ParsedScript script;
     private @Nullable Dialect dialect;
+    private @Nullable Map<Integer, Tokens> formerExtents;
     private final IdentityHashMap<SqlText, Long> hashedLength = new IdentityHashMap<>();
     private final IdentityHashMap<SqlText, StatementDigest> wholeTextDigests = new IdentityHashMap<>();
 
@@ -24,7 +27,7 @@ final class Digests {
         this.script = script;
     }
 
-    StatementDigest of(Extent extent) {
+    private StatementDigest of(Extent extent) {
         SqlText text = extent.text();
         long length = (long) extent.to() - extent.from();
         // Hashing many overlapping statements would take quadratic time. So after MAX_PASSES times the text's length
@@ -33,6 +36,30 @@ final class Digests {
         return hashedLength.merge(text, length, Long::sum) <= (long) MAX_PASSES * text.length()
                 ? StatementDigest.of(text, extent.from(), extent.to(), dialect())
                 : wholeTextDigests.computeIfAbsent(text, all -> StatementDigest.of(all, 0, all.length(), dialect()));
+    }
+
+    /** Returns the digest of the write at a source offset, with the hash that it had in another dialect. */
+    StatementDigest of(Extent extent, int start) {
+        if (formerExtents == null) {
+            formerExtents = script.formerExtents();
+        }
+        StatementDigest digest = of(extent);
+        Tokens former = formerExtents.get(start);
+        // The writes of a constant share one source offset, so the offset in the text must agree too.
+        if (former == null
+                || !former.text().equals(extent.text())
+                || former.start() != extent.from()
+                || former.end() == extent.to()) {
+            return digest;
+        }
+        return new StatementDigest(
+                digest.hash(),
+                digest.complete(),
+                digest.text(),
+                digest.holes(),
+                digest.whole(),
+                StatementDigest.of(former.text(), former.start(), former.end(), dialect())
+                        .hash());
     }
 
     private Dialect dialect() {

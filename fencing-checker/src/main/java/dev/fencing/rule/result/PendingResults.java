@@ -1,6 +1,7 @@
 package dev.fencing.rule.result;
 
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.table.TableName;
@@ -68,6 +69,20 @@ public final class PendingResults {
             all.set(earlier, all.get(earlier).or(result));
         } else {
             all.add(limited(result));
+        }
+    }
+
+    /** Adds the result of another reading of a write. An error that the write already has stays as it is. */
+    public void addUnlessReported(PendingResult result) {
+        Integer earlier = current.get(new Site(result.start(), result.tables()));
+        if (earlier == null) {
+            add(result, false);
+        } else if (result.isViolation()
+                && all.get(earlier)
+                        .diagnostic()
+                        .filter(each -> each.rule().defaultSeverity() == Severity.ERROR)
+                        .isEmpty()) {
+            all.set(earlier, result);
         }
     }
 

@@ -64,7 +64,7 @@ public final class ScriptFindings {
                 .at(script.path(), result.start(), result.end(), result.table())
                 .through(result.indirection());
         return result.extents().stream()
-                .map(digests::of)
+                .map(extent -> digests.of(extent, result.start()))
                 .reduce(StatementDigest::and)
                 .map(finding::about)
                 .orElse(finding);

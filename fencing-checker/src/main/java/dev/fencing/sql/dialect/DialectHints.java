@@ -1,24 +1,25 @@
 package dev.fencing.sql.dialect;
 
 import dev.fencing.sql.Chars;
+import dev.fencing.sql.Dialect;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Guesses the dialect from syntax that only one database accepts. */
 public final class DialectHints {
 
     /** Only this many characters are searched; a script that has no hint by then is unlikely to have one later. */
-    private static final int MAX_SEARCHED = 200_000;
+    static final int MAX_SEARCHED = 200_000;
 
-    private static final HintSearch HINTS = new HintSearch(List.of(
-            Hint.firstOnLine("mysql", "DELIMITER", "[ \\t]"),
+    /** Fingerprints depend on these hints, so add new ones to {@link #IN_CODE}. */
+    private static final List<Hint> COMMON = List.of(
             Hint.anywhere("mysql", "`", "\\w{1,64}`"),
             Hint.anywhere("mysql", "ON", "[ \\t]{1,9}DUPLICATE[ \\t]{1,9}KEY\\b"),
             Hint.anywhere("mysql", "ENGINE", " {0,3}= {0,3}InnoDB"),
             Hint.anywhere("mysql", "AUTO_INCREMENT", "\\b"),
             Hint.anywhere("mysql", "/*!", "\\d{5}"),
             Hint.anywhere("mysql", "PREPARE ", " {0,2}\\w{1,64} {1,3}FROM\\b"),
-            Hint.firstOnLine("sqlserver", "GO", "[ \\t]{0,20}$"),
             Hint.anywhere("sqlserver", "[dbo]", ""),
             Hint.anywhere("sqlserver", "dbo.", ""),
             Hint.anywhere("sqlserver", "NVARCHAR(MAX)", ""),
@@ -27,7 +28,6 @@ public final class DialectHints {
             Hint.anywhere("sqlserver", "SYSDATETIME(", ""),
             Hint.anywhere("sqlserver", "@@ROWCOUNT", "\\b"),
             Hint.anywhere("sqlserver", "GETDATE()", ""),
-            Hint.firstOnLine("oracle", "/", "[ \\t]{0,20}$"),
             Hint.anywhere("oracle", "VARCHAR2", "\\b"),
             Hint.anywhere("oracle", "NUMBER", " ?\\("),
             Hint.anywhere("oracle", "SYSDATE", "\\b(?!\\()"),
@@ -37,14 +37,40 @@ public final class DialectHints {
             Hint.anywhere("postgresql", "BIGSERIAL", "\\b"),
             Hint.anywhere("postgresql", "TIMESTAMPTZ", "\\b"),
             Hint.anywhere("postgresql", "JSONB", "\\b"),
-            Hint.anywhere("postgresql", "FROM ", " {0,2}stdin\\b"),
+            Hint.anywhere("postgresql", "FROM ", " {0,2}stdin\\b").endingSearch(),
             Hint.firstOnLine("postgresql", "\\", "(?:set|if|echo|pset|connect)\\b"),
             Hint.anywhere("postgresql", "\\g", "(?:set|exec)\\b"),
             Hint.anywhere("sqlite", "AUTOINCREMENT", "\\b"),
             Hint.inFirstColumn("sqlite", "PRAGMA ", ""),
             Hint.anywhere("sqlite", "INSERT ", " {0,2}OR {1,3}(?:REPLACE|IGNORE|ABORT)\\b"),
             Hint.anywhere("sqlite", "WITHOUT ROWID", "\\b"),
-            Hint.inFirstColumn("sqlite", ".", "(?:import|mode|headers?|read|bail|separator)\\b")));
+            Hint.inFirstColumn("sqlite", ".", "(?:import|mode|headers?|read|bail|separator)\\b"));
+
+    private static final Hint GO = Hint.firstOnLine("sqlserver", "GO", "[ \\t]{0,20}$");
+    private static final Hint SLASH = Hint.firstOnLine("oracle", "/", "[ \\t]{0,20}$");
+
+    private static final List<Hint> IN_CODE = with(
+            COMMON,
+            Hint.anywhere("mysql", "DELIMITER", "\\s").startingStatement().endingSearch(),
+            Hint.firstOnLine("mysql", "DELIMITER", "\\s{1,9}(?:\\$\\$|//|;;)").endingSearch(),
+            Hint.anywhere("mysql", "UPDATE", "\\s{1,40}(?:IGNORE|LOW_PRIORITY)\\s"),
+            Hint.anywhere("mysql", "DELETE", "\\s{1,40}(?:IGNORE|LOW_PRIORITY)\\s"),
+            Hint.anywhere("mysql", "SET", "[\\s@]{1,9}(?:SESSION[ .])?sql_mode\\b")
+                    .startingStatement(),
+            Hint.anywhere("postgresql", "standard_conforming_strings", "\\b"),
+            Hint.anywhere("postgresql", "#", "(?:>>?|-) {0,3}(?:'\\{|\\?|:\\w|#\\{|ARRAY\\b|CAST\\b)"),
+            Hint.anywhere("postgresql", "\\copy", "\\s").startingStatement().endingSearch(),
+            Hint.anywhere("mysql", "/*M!", "\\d{5}"),
+            Hint.anywhere("sqlite", "UPDATE ", " {0,2}OR {1,3}(?:REPLACE|IGNORE|ABORT)\\b"),
+            Hint.anywhere("sqlserver", "FROM #", "\\w{1,64}+(?!#)"),
+            Hint.anywhere("sqlserver", "JOIN #", "\\w{1,64}+(?!#)"),
+            Hint.firstOnLine("oracle", "PROMPT", "\\s").startingStatement().endingSearch(),
+            Hint.firstOnLine("oracle", "REM", "(?:ARK)?\\s").startingStatement().endingSearch());
+
+    private static final HintSearch WITHOUT_MARKERS = new HintSearch(IN_CODE);
+    private static final HintSearch WITH_MARKERS = new HintSearch(with(IN_CODE, GO, SLASH));
+    private static final HintSearch STORED =
+            new HintSearch(with(COMMON, GO, SLASH, Hint.firstOnLine("mysql", "DELIMITER", "[ \\t]")));
 
     /** Syntax that is typical of one database but also accepted by another. Used only if there is no other hint. */
     private static final HintSearch WEAK_HINTS = new HintSearch(List.of(
@@ -54,11 +80,49 @@ public final class DialectHints {
 
     private DialectHints() {}
 
-    /** Returns the id of the dialect that the hints suggest; {@code auto} if they suggest none or several. */
+    /** Returns the id of the dialect that the code suggests; {@code auto} if it suggests none or several. */
     public static String in(Chars text) {
-        String prefix = text.substring(0, Math.min(text.length(), MAX_SEARCHED));
-        Set<String> found = HINTS.dialectsIn(prefix);
-        Set<String> best = found.isEmpty() ? WEAK_HINTS.dialectsIn(prefix) : found;
-        return best.size() == 1 ? best.iterator().next() : "auto";
+        Set<String> found = strong(text, true);
+        return only(found.isEmpty() ? weak(text) : found);
+    }
+
+    /**
+     * Returns the databases whose own syntax occurs in the code.
+     *
+     * @param markersCount whether a line with only {@code GO} or {@code /} is such syntax
+     */
+    public static Set<String> strong(Chars text, boolean markersCount) {
+        return inCode(markersCount ? WITH_MARKERS : WITHOUT_MARKERS, text);
+    }
+
+    /** Returns the databases of which the code is only typical. */
+    public static Set<String> weak(Chars text) {
+        return inCode(WEAK_HINTS, text);
+    }
+
+    /**
+     * Returns the dialect in which baselines hash a text. Strings and comments count, as when the first were written.
+     */
+    public static Dialect stored(Chars text) {
+        String prefix = prefix(text);
+        Set<String> found = STORED.dialectsIn(prefix, null);
+        return Dialects.named(only(found.isEmpty() ? WEAK_HINTS.dialectsIn(prefix, null) : found));
+    }
+
+    private static Set<String> inCode(HintSearch hints, Chars text) {
+        String prefix = prefix(text);
+        return hints.dialectsIn(prefix, new CodePositions(Chars.of(prefix)));
+    }
+
+    private static String prefix(Chars text) {
+        return text.substring(0, Math.min(text.length(), MAX_SEARCHED));
+    }
+
+    private static String only(Set<String> dialects) {
+        return dialects.size() == 1 ? dialects.iterator().next() : "auto";
+    }
+
+    private static List<Hint> with(List<Hint> hints, Hint... more) {
+        return Stream.concat(hints.stream(), Stream.of(more)).toList();
     }
 }

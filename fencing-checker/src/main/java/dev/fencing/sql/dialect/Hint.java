@@ -9,8 +9,10 @@ import java.util.regex.Pattern;
  * @param dialect the id of that database's dialect
  * @param start the fixed ASCII text with which the syntax starts
  * @param pattern matches the whole syntax; its length must be bounded, so that a search takes linear time
+ * @param startsStatement whether it counts only at the start of a statement
+ * @param endsSearch whether only that database's client can tell what is code after it
  */
-record Hint(String dialect, String start, Pattern pattern) {
+record Hint(String dialect, String start, Pattern pattern, boolean startsStatement, boolean endsSearch) {
 
     /** Returns a hint that consists of the text {@code start} and a match of the regular expression {@code rest}. */
     static Hint anywhere(String dialect, String start, String rest) {
@@ -31,7 +33,17 @@ record Hint(String dialect, String start, Pattern pattern) {
         return new Hint(
                 dialect,
                 start,
-                Pattern.compile(before + Pattern.quote(start) + rest, Pattern.CASE_INSENSITIVE | Pattern.MULTILINE));
+                Pattern.compile(before + Pattern.quote(start) + rest, Pattern.CASE_INSENSITIVE | Pattern.MULTILINE),
+                false,
+                false);
+    }
+
+    Hint startingStatement() {
+        return new Hint(dialect, start, pattern, true, endsSearch);
+    }
+
+    Hint endingSearch() {
+        return new Hint(dialect, start, pattern, startsStatement, true);
     }
 
     /** Returns the offset after this hint if it occurs in the text at the offset {@code at}, and otherwise -1. */

@@ -1,9 +1,10 @@
 package dev.fencing.sql.dialect;
 
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches a text for many hints in one pass. At each word or symbol, it tries only the hints that start with the same
@@ -27,9 +28,9 @@ final class HintSearch {
         }
     }
 
-    /** Returns the dialects whose hints occur in the text. Stops at two, because the text is then ambiguous. */
-    Set<String> dialectsIn(String text) {
-        Set<String> found = new HashSet<>();
+    /** Returns the dialects whose hints occur in the text. Without {@code code}, strings and comments count too. */
+    Set<String> dialectsIn(String text, @Nullable CodePositions code) {
+        Set<String> found = new TreeSet<>();
         boolean afterWordPart = false;
         for (int at = 0, length = text.length(); at < length; at++) {
             char c = text.charAt(at);
@@ -37,8 +38,9 @@ final class HintSearch {
             if (c < ASCII && !(wordPart && afterWordPart)) {
                 for (Hint hint : byFirstCharacter[c]) {
                     int end = hint.endIfAt(text, at);
-                    if (end >= 0) {
-                        if (found.add(hint.dialect()) && found.size() == 2) {
+                    if (end >= 0 && (code == null || counts(hint, at, code, found))) {
+                        found.add(hint.dialect());
+                        if (code == null ? found.size() == 2 : hint.endsSearch()) {
                             return found;
                         }
                         // Hints do not overlap: `jsonb` is a MySQL name, not also a PostgreSQL type.
@@ -51,6 +53,12 @@ final class HintSearch {
             afterWordPart = wordPart;
         }
         return found;
+    }
+
+    private static boolean counts(Hint hint, int at, CodePositions code, Set<String> found) {
+        // A further hint for the same database changes nothing, and is not worth scanning for.
+        return (found.contains(hint.dialect()) && !hint.endsSearch())
+                || (code.isCode(at) && (!hint.startsStatement() || code.startsStatement()));
     }
 
     private static boolean isWordPart(char c) {

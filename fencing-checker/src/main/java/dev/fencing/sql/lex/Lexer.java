@@ -76,6 +76,13 @@ public final class Lexer {
         return new Tokens(text, TokenList.lazy(new Range(text.chars(), from, to, dialect)));
     }
 
+    /** Returns the dialect that was passed to {@link #lazily}, which can change within a script. */
+    public static Dialect dialectOf(Tokens tokens, Dialect otherwise) {
+        return tokens.list() instanceof TokenList list && list.source().orElse(null) instanceof Range range
+                ? range.dialect
+                : otherwise;
+    }
+
     public static List<Token> list(Chars text, int from, int to, Dialect dialect) {
         List<Token> tokens = new ArrayList<>();
         Scanner scanner = new Scanner(text, from, to, dialect);

@@ -2,8 +2,10 @@ package dev.fencing.sql.lex;
 
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
+import java.util.regex.Pattern;
 
 /**
  * Scans SQL text token by token, without allocating an object per token.
@@ -18,10 +20,19 @@ public final class Scanner {
      */
     private static final int MAX_UNCLOSED = 50;
 
+    /**
+     * Matches dashes before a remark, as in {@code --the buyer's}. MySQL would take them for minus signs and reject the
+     * statement, so it can only be meant for a tool that strips comments.
+     */
+    private static final Pattern TIGHT_REMARK = Pattern.compile(
+            "(?i)--(?:--|[^\\x00-\\x7F\\uE000]|(?!(?:CASE|NOT|BINARY)\\b)[a-z]\\w{0,64}+(?:[':]|[ \\t]{1,9}+"
+                    + "(?!(?:AND|X?OR|IS|IN|NOT|R?LIKE|REGEXP|BETWEEN|DIV|MOD|WHERE|FROM|AS|THEN|ELSE|END|ORDER|LIMIT)\\b)\\w"
+                    + "|[ \\t]{0,9}+(?:\\R|\\z)))");
+
     private final Chars text;
     private final int limit;
     private final Dialect dialect;
-    private final Quotes quotes;
+    private Quotes quotes;
     private final Numbers numbers;
     private final Placeholders placeholders;
     private final boolean runsExecutableComments;
@@ -56,6 +67,11 @@ public final class Scanner {
         this.hashBeginsName = dialect.hashBeginsName();
         this.hashInNames = dialect.hashInNames();
         this.foreignSources = dialect.bodies() == Dialect.Bodies.PLSQL || dialect.bodies() == Dialect.Bodies.ANY;
+    }
+
+    /** Reads further strings by the rules of another dialect. */
+    public void quoteAs(Dialect other) {
+        quotes = new Quotes(text, limit, other);
     }
 
     /** Continues scanning at {@code offset}. */
@@ -138,9 +154,14 @@ public final class Scanner {
                 position++;
             } else if (!delimiter.isEmpty() && text.startsWith(delimiter, position)) {
                 return;
-            } else if (c == '-' && at(1) == '-' && (!dashesNeedSpace || isBlankOrEnd(2) || beginsStatement())) {
+            } else if (c == '-' && at(1) == '-' && dashesBeginComment()) {
                 position = endOfLine(position);
-            } else if (c == '#' && (hashBeginsComment || beginsStatement()) && placeholders.end(position) < 0) {
+            } else if (c == '/'
+                    && at(1) == '/'
+                    && dialect instanceof Reading reading
+                    && reading.slashesBeginComment()) {
+                position = endOfLine(position);
+            } else if (c == '#' && (hashBeginsComment || beginsStatement()) && !isPlaceholder()) {
                 position = endOfLine(position);
             } else if (c == '/' && at(1) == '*') {
                 if (!blockComment()) {
@@ -155,6 +176,19 @@ public final class Scanner {
                 return;
             }
         }
+    }
+
+    /** A parameter of MyBatis is no comment, even if it goes on in the next line. */
+    private boolean isPlaceholder() {
+        return placeholders.end(position) >= 0 || (at(1) == '{' && dialect instanceof Reading);
+    }
+
+    private boolean dashesBeginComment() {
+        return !dashesNeedSpace
+                || isBlankOrEnd(2)
+                || beginsStatement()
+                || (dialect instanceof Reading
+                        && TIGHT_REMARK.matcher(text).region(position, limit).lookingAt());
     }
 
     /**

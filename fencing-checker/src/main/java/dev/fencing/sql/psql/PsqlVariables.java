@@ -10,11 +10,11 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.psql.PsqlValues.Value;
 import dev.fencing.sql.script.RowChunks;
+import dev.fencing.sql.script.Split;
 import dev.fencing.sql.script.Statement;
 import dev.fencing.sql.script.Statements;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -57,23 +57,23 @@ public final class PsqlVariables {
      * @param unfilled the values that were not substituted because of {@link Limit#PSQL_SUBSTITUTION}, by their offset
      *     in {@code text}
      */
-    public record Filled(SqlText text, List<Statement> statements, NavigableMap<Integer, String> unfilled) {}
+    public record Filled(SqlText text, Split split, NavigableMap<Integer, String> unfilled) {}
 
     /** Substitutes the variables of a script. A script without psql commands is returned unchanged. */
     public static Filled fillIn(SqlText script, Dialect dialect) {
         boolean psql = dialect.clientCommands() == Dialect.ClientCommands.PSQL
                 || dialect.clientCommands() == Dialect.ClientCommands.ANY;
-        List<Statement> statements = Statements.split(script, dialect);
+        Split split = Statements.read(script, dialect);
         return psql && PsqlCommands.areIn(script.chars())
-                ? new PsqlVariables(script).filledIn(statements, dialect)
-                : new Filled(script, statements, Collections.emptyNavigableMap());
+                ? new PsqlVariables(script).filledIn(split, dialect)
+                : new Filled(script, split, Collections.emptyNavigableMap());
     }
 
-    private Filled filledIn(List<Statement> statements, Dialect dialect) {
+    private Filled filledIn(Split split, Dialect dialect) {
         Tokens before = Tokens.none(script);
         int from = 0;
         int colon = text.indexOf(':');
-        for (Statement statement : statements) {
+        for (Statement statement : split.statements()) {
             Tokens next = statement.tokens();
             run(before, from, next.start());
             if (colon >= 0 && colon < next.start()) {
@@ -86,11 +86,11 @@ public final class PsqlVariables {
             from = statement.copyData() ? afterCopyData(next.end()) : next.end();
         }
         if (filled == 0) {
-            return new Filled(script, statements, unfilled);
+            return new Filled(script, split, unfilled);
         }
         // A value may contain semicolons, so the result is split again.
         SqlText result = substituted.append(script.slice(copied, text.length())).build();
-        return new Filled(result, Statements.split(result, dialect), unfilled);
+        return new Filled(result, Statements.read(result, dialect), unfilled);
     }
 
     private void fillStatement(Statement statement, Dialect dialect) {

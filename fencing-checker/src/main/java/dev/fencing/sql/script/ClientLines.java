@@ -2,6 +2,7 @@ package dev.fencing.sql.script;
 
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Reading;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.lex.Characters;
 import dev.fencing.sql.lex.Scanner;
@@ -60,11 +61,14 @@ final class ClientLines {
 
     private final Chars text;
     private final Dialect.ClientCommands kind;
+    private final boolean splitsAtMarkers;
     private String delimiter = "";
 
     ClientLines(Chars text, Dialect dialect) {
         this.text = text;
         this.kind = dialect.clientCommands();
+        this.splitsAtMarkers =
+                dialect instanceof Reading reading && reading.runner().splitsAtMarkers();
     }
 
     /**
@@ -98,7 +102,7 @@ final class ClientLines {
 
     /** Returns the command that starts at the scanner's current token. */
     Command at(Scanner scanner, boolean betweenStatements) {
-        if (kind == Dialect.ClientCommands.NONE) {
+        if (kind == Dialect.ClientCommands.NONE && !splitsAtMarkers) {
             return Command.NONE;
         }
         int start = scanner.start;
@@ -111,7 +115,7 @@ final class ClientLines {
                         ? backslash(start)
                         : Command.NONE;
             case '/' ->
-                supports(Dialect.ClientCommands.SQLPLUS) && isAlone(start, scanner.end)
+                (splitsAtMarkers || supports(Dialect.ClientCommands.SQLPLUS)) && isAlone(start, scanner.end)
                         ? new Command(Effect.ENDS_STATEMENT, scanner.end)
                         : Command.NONE;
             case ':' ->
@@ -155,7 +159,7 @@ final class ClientLines {
         int start = scanner.start;
         char first = Character.toLowerCase(text.charAt(start));
         if (first == 'g'
-                && supports(Dialect.ClientCommands.SQLCMD)
+                && (splitsAtMarkers || supports(Dialect.ClientCommands.SQLCMD))
                 && scanner.isWord("GO")
                 && isGoLine(start, scanner.end)) {
             return new Command(Effect.ENDS_BATCH, endOfLine(start));
@@ -202,7 +206,11 @@ final class ClientLines {
     }
 
     private Command delimiter(int afterWord) {
-        int from = skipSpaces(afterWord);
+        // Flyway also accepts the delimiter on a later line.
+        int from = afterWord;
+        while (from < text.length() && Characters.isBlank(text.charAt(from))) {
+            from++;
+        }
         int line = endOfLine(from);
         int to = from;
         while (to < line && !Characters.isBlank(text.charAt(to))) {
@@ -240,9 +248,21 @@ final class ClientLines {
         }
         boolean mysql = command.equals("G") || kind == Dialect.ClientCommands.MYSQL;
         if (mysql || PSQL_SENDS.contains(command)) {
-            return new Command(Effect.ENDS_STATEMENT, mysql ? start + 2 : line);
+            return new Command(Effect.ENDS_STATEMENT, mysql ? start + 2 : endOfArguments(end, line));
         }
-        return new Command(Effect.SKIPS, command.equals("bind") ? endOfBind(end, line) : line);
+        return new Command(Effect.SKIPS, command.equals("bind") ? endOfBind(end, line) : endOfArguments(end, line));
+    }
+
+    /** In psql, two backslashes end a command, and SQL may follow on the same line. */
+    private int endOfArguments(int from, int line) {
+        boolean quoted = false;
+        for (int i = from; i < line; i++) {
+            quoted ^= text.charAt(i) == '\'';
+            if (!quoted && text.startsWith("\\\\", i)) {
+                return i + 2;
+            }
+        }
+        return line;
     }
 
     /** Matches {@code \gexec}, and {@code \g |psql}, which pipes the result rows to another client. */
@@ -314,7 +334,7 @@ final class ClientLines {
         return beginsLine(start) && (i >= text.length() || isLineBreak(text.charAt(i)));
     }
 
-    private boolean beginsLine(int start) {
+    boolean beginsLine(int start) {
         int i = start - 1;
         while (i >= 0 && Characters.isBlank(text.charAt(i)) && !isLineBreak(text.charAt(i))) {
             i--;

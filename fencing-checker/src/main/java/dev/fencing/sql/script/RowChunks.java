@@ -26,8 +26,9 @@ public final class RowChunks {
      * Passes each chunk to the action. A statement that is short, or is not an {@code INSERT … VALUES}, is passed
      * whole.
      */
-    public static void forEach(Statement statement, Dialect dialect, Consumer<Statement> action) {
+    public static void forEach(Statement statement, Dialect ofScript, Consumer<Statement> action) {
         Tokens whole = statement.tokens();
+        Dialect dialect = Lexer.dialectOf(whole, ofScript);
         List<Integer> cuts = whole.end() - whole.start() > 2 * CHUNK_LENGTH ? cuts(whole, dialect) : List.of();
         if (cuts.size() < 2 || !areBounded(whole, cuts, dialect)) {
             action.accept(statement);

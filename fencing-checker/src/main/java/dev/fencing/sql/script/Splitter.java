@@ -2,14 +2,19 @@ package dev.fencing.sql.script;
 
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.lex.Scanner;
-import java.util.List;
+import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /** Finds the start and end of each statement in one pass over a script. */
 final class Splitter {
 
+    private final Chars text;
     private final Dialect dialect;
+    private final Ambiguities ambiguities;
+    private final Optional<BackslashSetting> backslashes;
     private final Scanner scanner;
     private final ClientLines client;
     private final BodyNesting body;
@@ -21,12 +26,16 @@ final class Splitter {
     private boolean batchHasVariables;
     private int first = -1;
     private int last;
+    private boolean listsTables;
     private boolean copies;
     private boolean fromStdin;
     private boolean previousIsFrom;
 
     Splitter(SqlText source, Dialect dialect) {
-        Chars text = source.chars();
+        this.text = source.chars();
+        this.ambiguities = new Ambiguities(text, dialect);
+        this.backslashes =
+                dialect instanceof Reading reading ? Optional.of(new BackslashSetting(reading)) : Optional.empty();
         this.dialect = dialect;
         this.scanner = new Scanner(text, 0, text.length(), dialect);
         this.client = new ClientLines(text, dialect);
@@ -35,8 +44,15 @@ final class Splitter {
         this.statements = new StatementIndex(source, dialect);
     }
 
-    List<Statement> split() {
-        while (scanner.next()) {
+    Split split(IntUnaryOperator nextStart, boolean stopsIfRejected) {
+        while (scanner.next() && !(stopsIfRejected && ambiguities.isRejected())) {
+            int start = first < 0 && client.delimiter().isEmpty() ? nextStart.applyAsInt(scanner.start) : scanner.start;
+            if (start > scanner.start) {
+                ambiguities.moveTo(start);
+                scanner.moveTo(start);
+                continue;
+            }
+            ambiguities.accept(scanner);
             if (scanner.isDelimiter()) {
                 finish();
             } else if (!clientCommand()) {
@@ -45,7 +61,8 @@ final class Splitter {
         }
         finish();
         finishBatch();
-        return statements;
+        ambiguities.commentsUpTo(scanner.start);
+        return ambiguities.of(statements);
     }
 
     private void token() {
@@ -53,7 +70,7 @@ final class Splitter {
             finishBeforeData(fromStdin);
             return;
         }
-        if (first >= 0 && implicitBoundaries.begins(scanner)) {
+        if (first >= 0 && (implicitBoundaries.begins(scanner) || endsListOfTables())) {
             finish();
         }
         if (first < 0) {
@@ -69,7 +86,15 @@ final class Splitter {
         }
     }
 
+    /** No database continues a TRUNCATE or DROP with a write, so a tool must split the script at its line ends. */
+    private boolean endsListOfTables() {
+        return listsTables
+                && scanner.isAnyWord("INSERT", "UPDATE", "DELETE", "MERGE", "TRUNCATE", "DROP")
+                && client.beginsLine(scanner.start);
+    }
+
     private void begin() {
+        listsTables = (scanner.isWord("TRUNCATE") || scanner.isWord("DROP")) && !dialect.semicolonsAreOptional();
         first = scanner.start;
         copies = scanner.isWord("COPY");
         plainDml.begin(scanner);
@@ -97,13 +122,13 @@ final class Splitter {
                 begin();
                 last = command.end();
                 boolean data = client.copiesFromStdin(first, last);
-                scanner.moveTo(last);
+                skipTo(last);
                 finishBeforeData(data);
                 return true;
             }
         }
         scanner.delimitBy(client.delimiter());
-        scanner.moveTo(command.end());
+        skipTo(command.end());
         return true;
     }
 
@@ -113,8 +138,13 @@ final class Splitter {
             finish();
         } else {
             add(true);
-            scanner.moveTo(end);
+            skipTo(end);
         }
+    }
+
+    private void skipTo(int offset) {
+        ambiguities.skip(scanner.start, offset);
+        scanner.moveTo(offset);
     }
 
     private void finish() {
@@ -125,6 +155,9 @@ final class Splitter {
         if (first >= 0) {
             statements.append(first, last, plainDml.isPlain(), copyData);
             batchHasVariables |= plainDml.usesVariable();
+            if (!plainDml.isPlain()) {
+                backslashes.flatMap(setting -> setting.after(text, first, last)).ifPresent(this::continueIn);
+            }
         }
         first = -1;
         copies = false;
@@ -132,6 +165,12 @@ final class Splitter {
         previousIsFrom = false;
         body.reset();
         implicitBoundaries.reset();
+    }
+
+    private void continueIn(Reading changed) {
+        ambiguities.skip(first, last);
+        scanner.quoteAs(changed);
+        statements.continueIn(changed);
     }
 
     private void finishBatch() {

@@ -19,7 +19,10 @@ import java.util.TreeMap;
 final class StatementIndex extends AbstractList<Statement> implements RandomAccess {
 
     private final SqlText text;
-    private final Dialect dialect;
+
+    /** The dialect from each statement on. */
+    private final NavigableMap<Integer, Dialect> dialects = new TreeMap<>();
+
     private final Batch withoutVariables;
 
     /** Maps the index of the first statement of each batch to that batch. */
@@ -34,7 +37,7 @@ final class StatementIndex extends AbstractList<Statement> implements RandomAcce
 
     StatementIndex(SqlText text, Dialect dialect) {
         this.text = text;
-        this.dialect = dialect;
+        dialects.put(0, dialect);
         this.withoutVariables = Batch.alone(text);
     }
 
@@ -59,6 +62,10 @@ final class StatementIndex extends AbstractList<Statement> implements RandomAcce
         }
     }
 
+    void continueIn(Dialect dialect) {
+        dialects.put(size, dialect);
+    }
+
     void endBatch(boolean hasVariables) {
         if (hasVariables) {
             batches.put(batchStart, new Batch(text, subList(batchStart, size)));
@@ -72,7 +79,11 @@ final class StatementIndex extends AbstractList<Statement> implements RandomAcce
         Objects.checkIndex(index, size);
         Map.Entry<Integer, Batch> batch = batches.floorEntry(index);
         return new Statement(
-                Lexer.lazily(text, bounds[2 * index], bounds[2 * index + 1], dialect),
+                Lexer.lazily(
+                        text,
+                        bounds[2 * index],
+                        bounds[2 * index + 1],
+                        Objects.requireNonNull(dialects.floorEntry(index)).getValue()),
                 dataOnly.get(index),
                 copyData.get(index),
                 rowsRun.get(index),

@@ -3,6 +3,7 @@ package dev.fencing.sql.script;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /** Splits a script into statements. */
 public final class Statements {
@@ -17,6 +18,20 @@ public final class Statements {
      * point, the text is not split there.
      */
     public static List<Statement> split(SqlText text, Dialect dialect) {
-        return new Splitter(text, dialect).split();
+        return read(text, dialect).statements();
+    }
+
+    /** The same, with what the text shows about its dialect. */
+    public static Split read(SqlText text, Dialect dialect) {
+        return new Splitter(text, dialect).split(start -> start, false);
+    }
+
+    /**
+     * Reads parts of a text, until the dialect rejects one.
+     *
+     * @param nextStart given the start of a statement, returns that of the next one to read, which may be the same
+     */
+    public static Split attempt(SqlText text, Dialect dialect, IntUnaryOperator nextStart) {
+        return new Splitter(text, dialect).split(nextStart, true);
     }
 }

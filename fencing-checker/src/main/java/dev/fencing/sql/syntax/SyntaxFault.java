@@ -10,6 +10,7 @@ public enum SyntaxFault {
     UNKNOWN_SYNTAX("unrecognised syntax after the table name"),
     UNTERMINATED_TEXT("it has an unterminated string, quoted name or comment"),
     IN_UNTERMINATED_TEXT("unterminated string, quoted name or comment"),
+    DEPENDS_ON_DIALECT("databases differ on where a string or comment ends in or before it"),
     UNCLOSED_PARENTHESIS("it has an unclosed parenthesis"),
     UNMATCHED_PARENTHESES("its parentheses do not match"),
     DYNAMIC_CONDITION("a dynamic part of its condition is not in parentheses and may contain an OR");

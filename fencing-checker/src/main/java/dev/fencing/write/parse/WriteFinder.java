@@ -37,7 +37,8 @@ public final class WriteFinder {
             return new ParsedStatement(
                     unread, List.of(new Write.Unread(unread, script, exceeded.get())), List.of(), Map.of());
         }
-        ParseContext context = new ParseContext(TokenCursor.of(tokens, dialect), script, statement.batch());
+        ParseContext context =
+                new ParseContext(TokenCursor.of(tokens, Lexer.dialectOf(tokens, dialect)), script, statement.batch());
 
         StatementDispatcher.parse(context);
         if (statement.rowsRun()) {

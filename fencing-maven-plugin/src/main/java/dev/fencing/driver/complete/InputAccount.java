@@ -15,12 +15,15 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Chars;
+import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,11 +31,16 @@ import java.util.stream.Stream;
 final class InputAccount {
 
     private final Inputs inputs;
+    private final Reading ofStrings;
     private final List<UnreadPart> unread;
     private final List<UnreadPart> toReport;
 
-    /** @param unknownEntities queries that write an entity whose class was not found */
-    InputAccount(Inputs inputs, CheckResult analysed, List<SqlSource> unknownEntities) {
+    /**
+     * @param unknownEntities queries that write an entity whose class was not found
+     * @param ofStrings how a string in the sources is read, unless its syntax decides
+     */
+    InputAccount(Inputs inputs, CheckResult analysed, List<SqlSource> unknownEntities, Reading ofStrings) {
+        this.ofStrings = ofStrings;
         this.inputs = inputs;
         this.unread = new ArrayList<>(inputs.unread());
         for (SqlSource query : unknownEntities) {
@@ -91,7 +99,7 @@ final class InputAccount {
                         && !positions.contains(finding.start() + " " + finding.path()))
                 .map(finding -> new Input(finding.path(), Status.UNREAD, finding.message()));
         Stream<Input> included = Stream.of(
-                        inputs.analysed().stream().map(path -> new Input(path, Status.ANALYSED, "")),
+                        analysed(),
                         inputs.excluded().entrySet().stream()
                                 .map(entry -> new Input(
                                         entry.getKey(),
@@ -119,6 +127,29 @@ final class InputAccount {
                 overrides,
                 guards,
                 lacksClassPath);
+    }
+
+    /** Returns the analysed files, each with the ways in which its SQL was read. */
+    private Stream<Input> analysed() {
+        Map<String, Set<String>> readings = new HashMap<>();
+        Stream.of(
+                        Step.textsOf(inputs.histories()),
+                        inputs.undoing().stream(),
+                        inputs.scripts().stream(),
+                        inputs.lookedUp().stream(),
+                        inputs.statements().stream().flatMap(each -> each.variants().stream()))
+                .flatMap(each -> each)
+                .forEach(source -> {
+                    if (source.dialect() instanceof Reading reading) {
+                        readings.computeIfAbsent(source.path(), path -> new TreeSet<>())
+                                .add(reading.description());
+                    }
+                });
+        Set<String> ofSources = Set.of(ofStrings.description());
+        inputs.sources().forEach(file -> readings.put(file.path(), ofSources));
+        return inputs.analysed().stream()
+                .map(path ->
+                        new Input(path, Status.ANALYSED, String.join("; ", readings.getOrDefault(path, Set.of()))));
     }
 
     private Map<Kind, Integer> counts(List<String> unparsedSources, Set<String> excluded) {

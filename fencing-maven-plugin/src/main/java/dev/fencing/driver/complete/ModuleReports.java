@@ -18,8 +18,10 @@ import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.rule.check.UnreadPartCheck;
+import dev.fencing.rule.parse.DialectChooser;
 import dev.fencing.source.JavaSources;
 import dev.fencing.sql.Chars;
+import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -64,7 +66,10 @@ public final class ModuleReports {
         CheckConfig config = module.config();
         Inputs inputs = module.inputs().withoutScripts(module.overrides().excludedPaths());
         InputAccount account = new InputAccount(
-                inputs, found.result(), sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
+                inputs,
+                found.result(),
+                sources.ofUnknownEntities(inputs.entityWrites(), declarations, today),
+                new DialectChooser(config.dialect(), program.drivers()).of(SqlText.of("")));
         BrokenGuards guards = BrokenGuards.in(inputs, declarations);
         CheckResult foreign = ForeignDeclarations.in(inputs, declarations, config.frontEnd());
         RefusedWrites refused = RefusedWrites.in(config, inputs, others(module), declarations, found.result());

@@ -39,7 +39,11 @@ record TestResources(CheckConfig config) {
                 main.properties(),
                 main.plugins());
         Inputs inputs = InputReader.read(
-                List.of(), both, config.root(), Encoding.named(config.encoding()), DialectOption.of(config.dialect()));
+                List.of(),
+                both,
+                config.root(),
+                Encoding.named(config.encoding()),
+                DialectOption.of(config.dialect(), List.of()));
         return !sets(inputs, SWITCH) || sets(inputs, OWN_CONNECTIONS) ? Optional.of(inputs) : Optional.empty();
     }
 

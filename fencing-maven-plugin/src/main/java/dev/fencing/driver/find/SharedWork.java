@@ -30,7 +30,12 @@ final class SharedWork {
      * @param withSchema the modules that have migrations, scripts or mapping files
      */
     private record Setting(
-            Path root, String dialect, Declarations tables, EpochCounters counters, List<LoadedModule> withSchema) {}
+            Path root,
+            String dialect,
+            List<String> drivers,
+            Declarations tables,
+            EpochCounters counters,
+            List<LoadedModule> withSchema) {}
 
     /**
      * What is known in one setting. Each check adds to the sets.
@@ -55,8 +60,8 @@ final class SharedWork {
         }
         List<LoadedModule> withSchema =
                 program.read().stream().filter(each -> hasSchema(each.inputs())).toList();
-        Setting setting =
-                new Setting(program.config().root(), program.config().dialect(), tables, counters, withSchema);
+        Setting setting = new Setting(
+                program.config().root(), program.config().dialect(), program.drivers(), tables, counters, withSchema);
         return known.computeIfAbsent(setting, key -> first.get());
     }
 

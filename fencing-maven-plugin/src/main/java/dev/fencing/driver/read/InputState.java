@@ -41,6 +41,7 @@ public record InputState(List<Object> options, Map<String, Integer> texts, List<
                         config.mappers(),
                         config.sources(),
                         config.dialect(),
+                        config.declaring().drivers(),
                         config.baseline(),
                         config.allowEmpty(),
                         config.controls(),

@@ -59,7 +59,7 @@ public final class LoadedModule {
         List<Location> locations = Locations.of(config);
         return new InputReader(
                         new InputLedger(config.root(), Encoding.named(config.encoding()), config.project()),
-                        DialectOption.of(config.dialect()),
+                        DialectOption.of(config.dialect(), config.declaring().drivers()),
                         Baselines.configured(config))
                 .read(locations, expandsMappers);
     }

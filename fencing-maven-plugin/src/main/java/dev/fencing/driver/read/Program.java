@@ -73,6 +73,15 @@ public final class Program implements AutoCloseable {
         return own.get(0).config();
     }
 
+    /** Returns the databases for which any of the modules has a production driver. */
+    public List<String> drivers() {
+        return read.stream()
+                .flatMap(each -> each.config().declaring().drivers().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     public String tableGroup() {
         return own.get(0).module().tableGroup();
     }
@@ -129,7 +138,7 @@ public final class Program implements AutoCloseable {
                             .flatMapToInt(each -> each.config().release().stream())
                             .max(),
                     classPath,
-                    SqlParser.forDialect(config().dialect()),
+                    SqlParser.forDialect(config().dialect(), drivers()),
                     new FileRelations(
                             ofFiles((user, used) -> relations.withUsed(user).contains(used)),
                             ofFiles(relations::runTogether)),

@@ -4,11 +4,11 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.UnguardedDialectException;
+import dev.fencing.sql.dialect.Drivers;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -23,17 +23,6 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
     public static final Dependencies NONE = new Dependencies(List.of(), List.of());
 
     private static final String H2 = "h2";
-
-    /** The database of each JDBC driver, by artifact id. */
-    private static final Map<String, String> DRIVERS = Map.of(
-            "postgresql", "postgresql",
-            "mysql-connector-j(?:ava)?", "mysql",
-            "mariadb-java-client", "mariadb",
-            "h2", H2,
-            "ojdbc\\d+", "oracle",
-            "mssql-jdbc", "sqlserver",
-            "sqlite-jdbc", "sqlite",
-            "jcc", "db2");
 
     /** A dependency. */
     public record Library(String groupId, String artifactId, boolean testOnly) {}
@@ -111,12 +100,8 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
     }
 
     private static List<String> databases(Stream<Library> libraries) {
-        // Testcontainers names its modules after the databases.
         return libraries
-                .filter(library -> !library.groupId().equals("org.testcontainers"))
-                .flatMap(library -> DRIVERS.entrySet().stream()
-                        .filter(driver -> library.artifactId().matches(driver.getKey())))
-                .map(Map.Entry::getValue)
+                .flatMap(library -> Drivers.database(library.groupId(), library.artifactId()).stream())
                 .distinct()
                 .sorted()
                 .toList();

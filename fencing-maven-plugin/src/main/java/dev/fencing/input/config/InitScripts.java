@@ -2,6 +2,7 @@ package dev.fencing.input.config;
 
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.sql.ScriptRunner;
 import dev.fencing.sql.SqlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,12 @@ public final class InitScripts {
 
     /** Matches the strings and comments in which Spring looks for no separator. */
     private static final String SKIPPED = "'(?:[^'\\\\]++|\\\\.)*+'?|\"[^\"]*+\"?|--[^\\n]*+|/\\*.*?(?:\\*/|\\z)";
+
+    /** The end of a line comment is no separator. */
+    private static final Pattern LINE_ENDS = Pattern.compile("(?s)(\\r?\\n)|--[^\\n]*+\\n|" + SKIPPED);
+
+    /** The separator with which Spring sends a script as one statement. */
+    private static final String WHOLE_SCRIPT = "^^^ END OF SCRIPT ^^^";
 
     private final List<Path> named = new ArrayList<>();
 
@@ -78,11 +85,27 @@ public final class InitScripts {
                         .filter(mark -> !mark.isEmpty())
                         .orElse(";"))
                 .distinct()
-                .map(mark -> text.replace(
-                        Pattern.compile("(?s)(" + Pattern.quote(mark) + ")|" + SKIPPED),
-                        token -> token.group(1) != null && !mark.equals(";") ? Optional.of(";") : Optional.empty()))
+                .map(mark -> withSemicolons(text, mark))
                 .toList();
         return texts.isEmpty() ? List.of(text) : texts;
+    }
+
+    private static SqlText withSemicolons(SqlText text, String separator) {
+        Pattern separators = Pattern.compile("(?s)(" + Pattern.quote(separator) + ")|" + SKIPPED);
+        if (!separator.equals(WHOLE_SCRIPT)
+                && separators.matcher(text.chars()).results().noneMatch(token -> token.start(1) >= 0)) {
+            // Spring then splits at line ends.
+            return text.replace(
+                    LINE_ENDS, token -> Optional.ofNullable(token.group(1)).map(end -> ";" + end));
+        }
+        return separator.equals(";")
+                ? text
+                : text.replace(
+                        separators, token -> Optional.ofNullable(token.group(1)).map(mark -> ";"));
+    }
+
+    public ScriptRunner runner(Path file) {
+        return runs.containsKey(file) ? ScriptRunner.SPRING : ScriptRunner.CLIENT;
     }
 
     private static List<Path> usual(String kind, Settings settings, InputLedger ledger) {

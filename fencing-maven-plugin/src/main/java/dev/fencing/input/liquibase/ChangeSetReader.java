@@ -9,6 +9,7 @@ import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.ScriptRunner;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import java.nio.file.Files;
@@ -239,7 +240,7 @@ final class ChangeSetReader {
         Dialect dialect = dialect(set, change, file, text);
         SqlText header = LineComments.before(text.chars(), 0, "--").within(text);
         List<SqlSource> sources = new ArrayList<>();
-        for (SqlText part : Delimiters.split(text, change.value("endDelimiter").orElse(";"))) {
+        for (SqlText part : Delimiters.split(text, change.value("endDelimiter").orElse(";"), dialect)) {
             sources.add(new SqlSource(
                     file.path(), join(fileComments, sources.isEmpty() ? comments : header, part), dialect));
         }
@@ -258,13 +259,16 @@ final class ChangeSetReader {
     }
 
     private Dialect dialect(ChangeSet set, DocumentNode change, TextFile file, SqlText text) {
+        boolean splitsAtMarkers = !change.isFalse("splitStatements")
+                && change.value("endDelimiter").orElse("").isBlank();
         return dialects.of(
                 change.value("dbms")
                         .or(() -> set.node().value("dbms"))
                         .filter(dbms -> dbms.matches("\\w+"))
                         .map(dbms -> dbms + ".sql")
                         .orElse(file.path()),
-                text);
+                text,
+                new ScriptRunner(change.is("stripComments"), splitsAtMarkers));
     }
 
     private Optional<TextFile> load(ChangeSet set, DocumentNode change, String attribute) {

@@ -1,5 +1,6 @@
 package dev.fencing.input.liquibase;
 
+import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ final class Delimiters {
 
     private Delimiters() {}
 
-    static List<SqlText> split(SqlText text, String delimiter) {
+    static List<SqlText> split(SqlText text, String delimiter, Dialect dialect) {
         String mark = LINE_ANCHORS
                 .matcher(delimiter.strip())
                 .replaceAll("")
@@ -34,7 +35,12 @@ final class Delimiters {
         String end = mark.equals("/")
                 ? "^[ \\t]*+/(?=[ \\t]*+$)"
                 : mark.matches("\\w+") ? "\\b" + mark + "\\b" : Pattern.quote(mark);
-        Matcher token = Pattern.compile("(?ims)(" + end + ")|" + SKIPPED).matcher(text.chars());
+        // An apostrophe in one of MySQL's # comments opens no string.
+        String remark = dialect.hashBeginsComment() || dialect.id().equals("auto")
+                ? "#(?![>{])(?:(?!" + end + ")[^\\r\\n])*+|"
+                : "";
+        Matcher token =
+                Pattern.compile("(?ims)(" + end + ")|" + remark + SKIPPED).matcher(text.chars());
         List<SqlText> parts = new ArrayList<>();
         int from = 0;
         while (token.find()) {

@@ -193,11 +193,11 @@ public final class FormattedSql {
     private void close(int end) {
         if (!current.isPreamble()) {
             List<DocumentNode> children = new ArrayList<>(current.children);
-            children.add(current.sql(current.body, "endDelimiter", end));
+            children.add(current.sql(current.body, "endDelimiter", "splitStatements", end));
             children.add(new DocumentNode(
                     "rollback",
                     Map.of(),
-                    List.of(current.sql(current.rollback, "rollbackEndDelimiter", end)),
+                    List.of(current.sql(current.rollback, "rollbackEndDelimiter", "rollbackSplitStatements", end)),
                     EMPTY,
                     EMPTY,
                     current.start,
@@ -256,10 +256,16 @@ public final class FormattedSql {
             rollback.append(line);
         }
 
-        DocumentNode sql(SqlText.Builder text, String delimiter, int end) {
+        DocumentNode sql(SqlText.Builder text, String delimiter, String splits, int end) {
             return new DocumentNode(
                     "sql",
-                    Map.of("endDelimiter", attributes.getOrDefault(delimiter, EMPTY)),
+                    Map.of(
+                            "endDelimiter",
+                            attributes.getOrDefault(delimiter, EMPTY),
+                            "stripComments",
+                            attributes.getOrDefault("stripComments", SqlText.of("true")),
+                            "splitStatements",
+                            attributes.getOrDefault(splits, EMPTY)),
                     List.of(),
                     text.build(),
                     EMPTY,

@@ -1,0 +1,172 @@
+package dev.fencing.rule.parse;
+
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Reading;
+import dev.fencing.sql.Reading.Basis;
+import dev.fencing.sql.ScriptRunner;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.dialect.DialectHints;
+import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.script.Fit;
+import dev.fencing.sql.script.Statements;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Chooses how to read each text of a module. The option counts first, then the file's path, and then the driver, unless
+ * the text's syntax contradicts it. Databases that remain possible are left to {@code OtherReadings}.
+ */
+public final class DialectChooser {
+
+    private static final Dialect AUTO = Dialects.named("auto");
+    private static final Dialect MYSQL = Dialects.named("mysql");
+    private static final Dialect H2 = Dialects.named("h2");
+
+    /** The databases whose strings or comments end elsewhere than those of {@code auto}. */
+    static final List<Dialect> POSSIBLE = List.of(Dialects.named("postgresql"), MYSQL, H2);
+
+    /** A dialect is tried on the statements that start within this many characters. */
+    private static final int MAX_TRIED = 20_000;
+
+    private final Dialect option;
+    private final Optional<Dialect> driver;
+    private final List<Dialect> besideDriver;
+
+    /**
+     * Creates the chooser for a module that has production drivers for these databases.
+     *
+     * @throws IllegalArgumentException if the option names no dialect
+     */
+    public DialectChooser(String option, Collection<String> drivers) {
+        this.option = Dialects.named(option);
+        Set<String> databases = new HashSet<>(drivers);
+        if (databases.contains("mysql")) {
+            databases.remove("mariadb");
+        }
+        // H2 beside another database serves for development.
+        this.besideDriver = databases.size() > 1 && databases.remove(H2.id()) ? List.of(H2) : List.of();
+        this.driver = databases.size() == 1
+                ? databases.stream()
+                        .filter(Dialects.ids()::contains)
+                        .map(Dialects::named)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** Returns the reading for a dialect that the caller has chosen. */
+    static Reading given(Dialect dialect) {
+        if (dialect instanceof Reading reading) {
+            return reading;
+        }
+        Candidate text = new Candidate(SqlText.of(""), Optional.of(dialect), ScriptRunner.CLIENT);
+        return dialect.equals(AUTO)
+                ? text.as(AUTO, Basis.UNKNOWN, POSSIBLE)
+                : text.as(dialect, Basis.OPTION, List.of());
+    }
+
+    /** Returns the reading of a string in a program. */
+    public Reading of(SqlText text) {
+        return of(text, Optional.empty(), Optional.empty(), ScriptRunner.CLIENT);
+    }
+
+    /**
+     * Returns the reading of a text in a file.
+     *
+     * @param named the database that the file's folder or suffix names
+     * @param mentioned the database that any word of the path names, on which fingerprints depend
+     */
+    public Reading of(SqlText sql, Optional<Dialect> named, Optional<Dialect> mentioned, ScriptRunner runner) {
+        if (!option.equals(AUTO)) {
+            return new Candidate(sql, Optional.of(option), runner).as(option, Basis.OPTION, List.of());
+        }
+        Candidate text = new Candidate(sql, mentioned, runner);
+        if (named.isPresent()) {
+            return text.as(named.get(), Basis.PATH, List.of());
+        }
+        Set<String> hints = DialectHints.strong(sql.chars(), !runner.splitsAtMarkers());
+        return driver.flatMap(database -> byDriver(text, database, hints)).orElseGet(() -> bySyntax(text, hints));
+    }
+
+    private Optional<Reading> byDriver(Candidate text, Dialect database, Set<String> hints) {
+        String family = database.id().replace("mariadb", "mysql");
+        if (hints.contains(family) && (hints.size() == 1 || !text.isRejectedBy(database))) {
+            return Optional.of(text.as(
+                    database,
+                    Basis.DRIVER,
+                    hints.stream()
+                            .filter(id -> !id.equals(family))
+                            .map(Dialects::named)
+                            .toList()));
+        }
+        boolean contradicts = !hints.isEmpty()
+                || (family.equals("mysql")
+                        && DialectHints.weak(text.sql().chars()).contains("postgresql"))
+                || text.isRejectedBy(database);
+        return contradicts ? Optional.empty() : Optional.of(text.as(database, Basis.DRIVER, besideDriver));
+    }
+
+    private Reading bySyntax(Candidate text, Set<String> hints) {
+        // H2 and SQLite accept much of the syntax of other databases, so they remain possible.
+        List<Dialect> ofDriver = driver
+                .filter(each -> each.equals(H2) || each.id().equals("sqlite"))
+                .stream()
+                .toList();
+        if (hints.size() == 1) {
+            return text.as(Dialects.named(hints.iterator().next()), Basis.SYNTAX, ofDriver);
+        }
+        Chars chars = text.sql().chars();
+        if (text.beginning().contains("\\'") && text.isRejectedBy(AUTO) && text.fit(MYSQL) == Fit.GOOD) {
+            return text.as(MYSQL, Basis.SYNTAX, POSSIBLE);
+        }
+        Set<String> likely = text.runner().splitsAtMarkers() ? DialectHints.strong(chars, true) : hints;
+        if (likely.isEmpty()) {
+            likely = DialectHints.weak(chars);
+        }
+        if (likely.size() != 1) {
+            return text.as(AUTO, Basis.UNKNOWN, POSSIBLE);
+        }
+        // MySQL shares DUAL with Oracle, but has none of the syntax that is typical of PostgreSQL.
+        return text.as(
+                Dialects.named(likely.iterator().next()),
+                Basis.SYNTAX,
+                likely.contains("postgresql") ? ofDriver : POSSIBLE);
+    }
+
+    /** A text whose reading is being chosen. It supplies the dialect of its fingerprints only if it has a finding. */
+    private record Candidate(SqlText sql, Optional<Dialect> stored, ScriptRunner runner) implements Supplier<Dialect> {
+
+        Reading as(Dialect database, Basis basis, List<Dialect> others) {
+            return new Reading(database, basis, others, runner, database.backslashEscapes(), this);
+        }
+
+        String beginning() {
+            return sql.chars().substring(0, Math.min(sql.length(), MAX_TRIED));
+        }
+
+        boolean isRejectedBy(Dialect database) {
+            // Without one of these, databases agree on the text's quotes.
+            return Stream.of("\\", "\"", "[", "`", "#", "/*", "q'", "Q'")
+                            .anyMatch(beginning().replace("#{", "")::contains)
+                    && fit(database) == Fit.REJECTED;
+        }
+
+        Fit fit(Dialect database) {
+            return Statements.attempt(
+                            sql,
+                            as(database, Basis.SYNTAX, List.of()),
+                            start -> start > MAX_TRIED ? sql.length() : start)
+                    .fit();
+        }
+
+        @Override
+        public Dialect get() {
+            return stored.orElseGet(() -> DialectHints.stored(sql.chars()));
+        }
+    }
+}

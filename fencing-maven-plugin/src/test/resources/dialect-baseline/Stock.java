@@ -1,0 +1,5 @@
+class Stock {
+    void label(java.sql.Statement sql) throws Exception {
+        sql.executeUpdate("UPDATE inventory SET label = 'men\\'s';");
+    }
+}

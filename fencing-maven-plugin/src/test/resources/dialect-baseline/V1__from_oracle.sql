@@ -1,0 +1,1 @@
+UPDATE inventory SET quantity = quantity&3 WHERE `sku` = 1;

@@ -1,0 +1,2 @@
+UPDATE inventory SET label = 'men\'s';
+DELETE FROM inventory WHERE quantity = 0;

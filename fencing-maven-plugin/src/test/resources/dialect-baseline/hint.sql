@@ -1,0 +1,2 @@
+-- See `note`.
+UPDATE inventory SET label = tags #>> '{a}' WHERE sku = 'a';

@@ -1,0 +1,2 @@
+UPDATE inventory SET quantity = 1 WHERE sku = 'a' # one row
+;
