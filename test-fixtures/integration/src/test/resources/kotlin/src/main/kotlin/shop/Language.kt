@@ -150,7 +150,7 @@ class KotlinDesk(private val accounts: Accounts) {
 
 @Service
 class Leased(private val accounts: Accounts, private val jdbc: JdbcTemplate) {
-    @FencedJob("all") // expect: LostWork
+    @FencedJob("all", transactions = FencedJob.Transactions.ONE) // expect: LostWork
     fun all(limit: Long = 5) {
         accounts.findAll().asSequence().filter { it.id > limit }.map { accounts.save(it) }.toList()
         accounts.findAll().chunked(10) { accounts.deleteAll(it) }
