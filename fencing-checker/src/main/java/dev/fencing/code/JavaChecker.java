@@ -48,6 +48,7 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.SqlChecker;
@@ -56,6 +57,7 @@ import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +87,7 @@ public final class JavaChecker {
     private boolean mustCollect;
 
     private final IdentityHashMap<SourceFile, CheckResult> results = new IdentityHashMap<>();
+    private final Map<String, List<Finding>> beforeAdvice = new HashMap<>();
     private @Nullable AssumptionCheck assumptions;
 
     /**
@@ -242,7 +245,7 @@ public final class JavaChecker {
     }
 
     OtherModules otherModules() {
-        return new OtherModules(program.proofs().model(), program.declarations());
+        return new OtherModules(program.proofs().model(), program.declarations(), beforeAdvice);
     }
 
     JobSurvey survey() {
@@ -306,7 +309,9 @@ public final class JavaChecker {
     }
 
     private CheckResult finish(SourceFile file, FileChecker.LocalResult local) {
-        CheckResult result = advice.apply(file, crossFile.check(file, local));
+        CheckResult checked = crossFile.check(file, local);
+        beforeAdvice.put(file.path(), checked.findings());
+        CheckResult result = advice.apply(file, checked);
         return details.addTo(suppressions ? Suppressions.in(file).apply(result) : result, file);
     }
 

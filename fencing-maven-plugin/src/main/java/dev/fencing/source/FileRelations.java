@@ -1,14 +1,22 @@
 package dev.fencing.source;
 
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.tree.SourceFile;
+import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** Answers the questions of a {@link ModuleGraph} from the paths of two files. */
-public record FileRelations(BiPredicate<String, String> seeing, BiPredicate<String, String> together)
+public record FileRelations(
+        BiPredicate<String, String> seeing, BiPredicate<String, String> together, Predicate<Callers> elsewhere)
         implements ModuleGraph {
 
-    public static final FileRelations ONE_MODULE = new FileRelations((one, other) -> true, (one, other) -> true);
+    /** A search for the calls of a method. Their module names it, and its class or one of the supertypes. */
+    public record Callers(String path, String name, List<String> types, Predicate<JavaSources> areIn) {}
+
+    public static final FileRelations ONE_MODULE =
+            new FileRelations((one, other) -> true, (one, other) -> true, callers -> false);
 
     @Override
     public boolean sees(SourceFile user, SourceFile used) {
@@ -18,5 +26,11 @@ public record FileRelations(BiPredicate<String, String> seeing, BiPredicate<Stri
     @Override
     public boolean runTogether(SourceFile one, SourceFile other) {
         return together.test(one.path(), other.path());
+    }
+
+    @Override
+    public boolean isCalledElsewhere(Member method, List<String> types) {
+        return elsewhere.test(new Callers(
+                method.in().file().path(), method.method().name(), types, sources -> sources.calls(method)));
     }
 }

@@ -19,6 +19,7 @@ import dev.fencing.code.mappers.MappedQueries;
 import dev.fencing.code.mappers.MappedRelations;
 import dev.fencing.code.mappers.MapperMethods;
 import dev.fencing.code.mappers.UnseenStatements;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
@@ -458,6 +459,12 @@ public final class JavaSources {
                 Optional.empty(),
                 "This file cannot be parsed as Java and was not checked: " + failure.why() + ".",
                 Optional.of(failure.fix()));
+    }
+
+    /** Whether a checked file calls a method. */
+    boolean calls(Member method) {
+        return CallGraph.of(index()).callers(method).stream()
+                .anyMatch(site -> !others.contains(site.caller().in().file().path()));
     }
 
     private ProgramIndex index() {

@@ -1,9 +1,11 @@
 package dev.fencing.code.calls;
 
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -103,6 +105,33 @@ public final class TypedBody {
         return known;
     }
 
+    /**
+     * Returns every method of the application that a call may run. Beside its {@linkplain #targets targets}, those are
+     * the overrides in local and compiled classes, and the implementations of a library's interface. An implementation
+     * of a generic method is left out if the arguments do not fit it.
+     */
+    public List<Member> reached(Expression.Call call) {
+        String owner = owner(call);
+        boolean isOwn = graph.isApplication(owner);
+        Stream<Member> others = !isVirtual(call)
+                ? Stream.empty()
+                : module.implementations().subclasses(owner).stream()
+                        .filter(in ->
+                                !isOwn || module.type(in.type().qualifiedName()).isEmpty())
+                        .flatMap(Known::methods)
+                        .filter(each ->
+                                each.method().name().equals(call.name()) && module.runTogether(member.in(), each.in()));
+        Stream<Member> compiled = stored(StaticType.of(owner)).isPresent()
+                ? Stream.empty()
+                : targets(call).stream()
+                        .flatMap(graph::compiledImplementations)
+                        .filter(each -> module.isSubtype(each.className(), owner));
+        return Stream.concat(targets(call).stream(), Stream.concat(others, compiled))
+                .filter(each -> types.callees().fits(call, each))
+                .distinct()
+                .toList();
+    }
+
     /** Returns the targets of a call that have code. */
     public List<Member> targetsWithBody(Expression.Call call) {
         return targets(call).stream().filter(Member::hasBody).toList();
@@ -112,6 +141,8 @@ public final class TypedBody {
     public Optional<Expression> containerOfInput(Expression name) {
         return syntax.inputOf(name)
                 .flatMap(syntax::consumer)
+                // A callback that is put into a container is one of its elements.
+                .filter(call -> !Containers.takesElement(call.name()))
                 .map(this::receiver)
                 .filter(receiver -> type(receiver).isContainer());
     }
@@ -180,9 +211,7 @@ public final class TypedBody {
                     .name();
             return dispatch(call, BodySyntax.CONSTRUCTOR, type, Stream.of(type));
         }
-        boolean virtual = !call.name().equals(BodySyntax.CONSTRUCTOR)
-                && !(receiver(call) instanceof Expression.Name name
-                        && name.name().equals("super"));
+        boolean virtual = isVirtual(call);
         for (String owner : types.possibleOwners(call)) {
             List<Member> found = dispatch(
                     call,
@@ -234,5 +263,11 @@ public final class TypedBody {
                         .stream().flatMap(each -> graph.selected(type, each).stream()))
                 .distinct()
                 .toList();
+    }
+
+    private boolean isVirtual(Expression.Call call) {
+        return !call.name().equals(BodySyntax.CONSTRUCTOR)
+                && !(receiver(call) instanceof Expression.Name name
+                        && name.name().equals("super"));
     }
 }

@@ -2,6 +2,7 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.checks.claims.CarriedEpochs;
 import dev.fencing.code.checks.claims.ClaimMethodCheck;
+import dev.fencing.code.checks.claims.EpochDutyCheck;
 import dev.fencing.code.checks.claims.FetchedClaimCheck;
 import dev.fencing.code.checks.claims.KnownWork;
 import dev.fencing.code.checks.claims.PresentedEpochs;
@@ -41,6 +42,7 @@ import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Applies the rules to an evaluated member: first those for its SQL, and then those for its claims, epochs and results.
@@ -54,6 +56,7 @@ final class MemberChecker {
     private final MethodSummaries summaries;
     private final ClaimMethodCheck claimMethods;
     private final CarriedEpochs epochs;
+    private final EpochDutyCheck duties;
     private final FetchedClaimCheck fetchedClaims;
     private final UnlockedReadCheck unlockedReads;
     private final TestedWriteCheck testedWrites;
@@ -76,7 +79,10 @@ final class MemberChecker {
         this.sqlUses = new SqlUseChecker(program, context, checker);
         DeclaredSql declared = new DeclaredSql(module, program.mapperSql());
         this.claimMethods = new ClaimMethodCheck(declared, declarations, program.queries(), summaries);
-        this.epochs = CarriedEpochs.of(module, PresentedEpochs.of(declared, summaries.sql()));
+        PresentedEpochs presented = PresentedEpochs.of(declared, summaries.sql());
+        this.epochs = CarriedEpochs.of(module, presented);
+        this.duties = new EpochDutyCheck(
+                program.proofs().model(), presented, program.orm().scopes());
         this.fetchedClaims = FetchedClaimCheck.of(declared, summaries, epochs);
         this.unlockedReads = new UnlockedReadCheck(program.orm(), program.queries(), summaries);
         this.testedWrites =
@@ -95,9 +101,11 @@ final class MemberChecker {
         Set<SqlUse> counted = sqlUses.check(body, names);
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
+        duties.checkUnfollowed(body);
+        List<MethodState.Passed> passed = epochs.passedIn(member, body);
         EpochCheck.check(
                 body,
-                epochs.passedIn(member, body).stream()
+                Stream.concat(passed.stream(), duties.unproved(body, passed).stream())
                         .filter(each -> !UntracedEpoch.isAssumed(
                                 each.source(),
                                 body.file(),

@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.calls.EpochDuties;
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.LibraryTypes;
@@ -17,6 +18,7 @@ import dev.fencing.code.value.Value;
 import dev.fencing.rule.context.Provenance;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** Evaluates the arguments of calls that no library model handles. */
 record Arguments(MethodState body, ExpressionEvaluator evaluator) {
@@ -111,6 +113,20 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                     }
                 } else if (source instanceof Provenance.Other) {
                     body.handed().add(new MethodState.Handed(callee, epoch, at, source));
+                }
+            }
+        }
+    }
+
+    /** Records the arguments that are epochs only to an implementation, or to a method further on. */
+    void owed(Expression.Call call, IntFunction<Value> values) {
+        for (EpochDuties.Duty duty : EpochDuties.of(body.module()).at(body.typed(), call)) {
+            for (Expression argument : body.typed().operands(call, duty.position(), false)) {
+                Value value = values.apply(duty.position());
+                if (!value.isClaim()) {
+                    body.owed()
+                            .add(new MethodState.Owed(
+                                    call, argument, duty, value.origin(evaluator.written(argument.span()))));
                 }
             }
         }

@@ -5,15 +5,18 @@ import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Methods;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.Closures;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Lattice;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Evaluates lambdas and local classes within their enclosing method. */
 final class ClosureEvaluator implements Closures {
@@ -118,7 +122,10 @@ final class ClosureEvaluator implements Closures {
                             parameter,
                             i < arguments.size() && !isEpoch(implemented, i)
                                     ? arguments.get(i)
-                                    : passed(parameter, isEpoch(implemented, i) || isCheckedAtCalls(lambda, parameter)))
+                                    : passed(
+                                            parameter,
+                                            isEpoch(implemented, i) || isCheckedAtCalls(lambda, parameter),
+                                            false))
                     .read();
         }
         new ClaimLoops(body).check(lambda.parameters(), lambda.body(), lambda.span());
@@ -149,7 +156,14 @@ final class ClosureEvaluator implements Closures {
             for (Parameter parameter : method.parameters()) {
                 boolean statement = parameter.type().endsWith("Statement") && first.isPresent();
                 boolean epoch = isEpoch(declared, values.size());
-                values.add(statement ? first.get() : passed(parameter, epoch));
+                values.add(
+                        statement
+                                ? first.get()
+                                : passed(
+                                        parameter,
+                                        epoch,
+                                        declared.flatMap(body.module().methods()::declaration)
+                                                .isPresent()));
             }
             if (first.isPresent()) {
                 code.invoke(method, values, false);
@@ -175,16 +189,20 @@ final class ClosureEvaluator implements Closures {
 
     /** Returns the method that a method of a local class overrides. */
     private Optional<Callee> declared(TypeDeclaration type, Method method) {
-        return Methods.first(type.supertypes().stream()
-                .flatMap(written -> body
-                        .module()
-                        .methods()
-                        .method(
-                                body.qualified(written.name()),
-                                method.name(),
-                                method.parameters().size())
-                        .stream())
-                .toList());
+        // The body of an enum constant names no supertype.
+        Stream<String> parents = body.types().syntax().container(type).orElse(null) instanceof Expression.New made
+                ? Stream.of(made.type())
+                : type.supertypes().stream().map(WrittenType::name);
+        return Methods.first(
+                parents.flatMap(written -> body
+                                .module()
+                                .methods()
+                                .method(
+                                        body.qualified(written),
+                                        method.name(),
+                                        method.parameters().size())
+                                .stream())
+                        .toList());
     }
 
     private static boolean isEpoch(Optional<Callee> declared, int parameter) {
@@ -192,10 +210,13 @@ final class ClosureEvaluator implements Closures {
     }
 
     /** Returns the value of a callback parameter. An unannotated number is not the epoch. */
-    private Value passed(Parameter parameter, boolean epoch) {
+    private Value passed(Parameter parameter, boolean epoch, boolean hasKnownCalls) {
         String type =
                 body.types().of(body.types().syntax().declaredBy(parameter)).orElse("");
         if (epoch || body.names().has(parameter.annotations(), "FencingEpoch")) {
+            if (!epoch && !hasKnownCalls && !Names.isToken(type)) {
+                body.problems().add(Problem.hasUncheckedCallers(parameter));
+            }
             return Value.claim();
         }
         return NUMBERS.contains(type) ? Value.other(parameter.name()) : Value.unknown();

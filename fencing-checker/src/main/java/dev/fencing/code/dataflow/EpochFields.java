@@ -15,6 +15,7 @@ import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
@@ -90,10 +91,8 @@ public final class EpochFields {
     private boolean returnsEpoch(Known in, String getter) {
         Optional<Boolean> own = implementation(in, getter);
         // A lambda may implement an interface that has one method.
-        if (!own.orElseGet(() -> in.type().methods().stream()
-                        .filter(each -> each.body().isEmpty())
-                        .count()
-                > 1)) {
+        if (!own.orElseGet(
+                () -> Lambdas.of(module).implementing(in.type().qualifiedName()).isEmpty())) {
             return false;
         }
         List<Boolean> all = Stream.concat(
@@ -170,7 +169,7 @@ public final class EpochFields {
 
     private Set<String> fields(Known in) {
         List<Field> candidates = in.type().fields().stream()
-                .filter(field -> (field.isFinal() || field.isPrivate())
+                .filter(field -> (TrackedBeans.isFinal(in, field) || field.isPrivate())
                         && !(field.initializer().orElse(null) instanceof Expression.Value)
                         && isEpochType(
                                 module.qualified(field.type(), in), in.type().qualifiedName()))

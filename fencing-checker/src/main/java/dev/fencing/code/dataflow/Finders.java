@@ -106,7 +106,7 @@ record Finders(MethodState body) {
                                 !query.labels().isEmpty() && !query.equalities().containsKey(table.epochColumn())));
     }
 
-    private boolean isRepository(Expression.Call call) {
+    boolean isRepository(Expression.Call call) {
         return new Repositories(body.module())
                 .entity(body.callees().calledOn(call))
                 .isPresent();

@@ -20,7 +20,6 @@ import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.Collections;
 import java.util.List;
@@ -42,6 +41,8 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         Optional<String> owner = body.types().ofReceiver(reference.target());
         Optional<Callee> referenced = body.callees().of(reference);
         referenced.ifPresent(callee -> passEpochs(reference, callee, first));
+        referenced.ifPresent(callee -> new Arguments(body, evaluator)
+                .owed(body.types().syntax().asCall(reference), index -> argument(reference, callee, index, first)));
         List<Operation> operations = body.callees().operations(reference);
         body.calls()
                 .put(
@@ -182,28 +183,29 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         return operation instanceof Operation.Runs runs && runs.text() == 0 && !runs.overloaded();
     }
 
+    private void passEpochs(Expression.Reference reference, Callee callee, Optional<Value> first) {
+        for (int index : callee.epochs()) {
+            body.passEpoch(
+                    callee.name(),
+                    body.seen(reference.span()),
+                    argument(reference, callee, index, first).origin(""));
+        }
+    }
+
     /**
      * An epoch parameter receives the claim only from a container of it, or from an interface that marks the parameter
      * too.
      */
-    private void passEpochs(Expression.Reference reference, Callee callee, Optional<Value> first) {
-        for (int index : callee.epochs()) {
-            boolean claim = (index == 0 && first.filter(Value::isClaim).isPresent())
-                    || (index < callee.parameterTypes().size()
-                            && Names.isToken(callee.parameterTypes().get(index)))
-                    || new LambdaParameters(body.types())
-                            .implemented(reference)
-                            .filter(method ->
-                                    method.epochs().contains(index + method.parameters() - callee.parameters()))
-                            .isPresent();
-            body.passEpoch(
-                    callee.name(),
-                    body.seen(reference.span()),
-                    claim
-                            ? new Provenance.Claim()
-                            : first.filter(each -> index == 0 && each.isForeign())
-                                    .orElseGet(Value::unknown)
-                                    .origin(""));
-        }
+    private Value argument(Expression.Reference reference, Callee callee, int index, Optional<Value> first) {
+        boolean claim = (index == 0 && first.filter(Value::isClaim).isPresent())
+                || (index < callee.parameterTypes().size()
+                        && Names.isToken(callee.parameterTypes().get(index)))
+                || new LambdaParameters(body.types())
+                        .implemented(reference)
+                        .filter(method -> method.epochs().contains(index + method.parameters() - callee.parameters()))
+                        .isPresent();
+        return claim
+                ? Value.claim()
+                : first.filter(each -> index == 0 && each.isForeign()).orElseGet(Value::unknown);
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.models.mapping.Converters;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
@@ -43,6 +44,13 @@ record ResultOrigins(
                         || ClaimCallers.of(body.module()).has(callee.name())
                         || IntStream.range(0, arguments.size()).anyMatch(i -> objects.carries(callee, i)));
         if (body.module().methods().namedBodies(callee).isEmpty()) {
+            if (objects.carries(type)
+                    && body.module()
+                            .type(callee.owner())
+                            .filter(in -> Converters.isOne(body.module(), in))
+                            .isPresent()) {
+                return firstForeign(arguments.stream()).or(() -> ofCopy(call, type, arguments));
+            }
             // Without a body there is no summary, but a repository's query is known to read rows.
             return objects.carries(type) && new Finders(body).isQuery(call, callee)
                     ? foreign(call, type)
@@ -69,6 +77,30 @@ record ResultOrigins(
         boolean mayHaveOtherEpoch = arguments.stream().anyMatch(each -> each.origin("") instanceof Provenance.Unknown)
                 && objects.isUnmarkedRow(content);
         return mayHaveOtherEpoch ? Optional.empty() : Optional.of(Value.claim());
+    }
+
+    /** A generated copy is believed only if its source is: a marked field does not make a number the claim's. */
+    private Optional<Value> ofCopy(Expression.Call call, StaticType type, List<Value> arguments) {
+        if (body.place().claims()
+                || arguments.stream().anyMatch(EpochResults::isClaimed)
+                || call.arguments().stream()
+                        .anyMatch(each -> objects.carries(body.types().type(each))
+                                || EpochFields.of(body.module())
+                                        .holdsClaim(body.types().type(each).name()))) {
+            return Optional.empty();
+        }
+        List<Expression.Call> sources = call.arguments().stream()
+                .flatMap(body.types().syntax()::chain)
+                .flatMap(each -> each instanceof Expression.Call step ? Stream.of(step) : Stream.empty())
+                .toList();
+        if (sources.stream()
+                .anyMatch(each -> body.callees().of(each).filter(Callee::claims).isPresent())) {
+            return Optional.empty();
+        } else if (arguments.size() == 1 && sources.stream().anyMatch(new Finders(body)::isRepository)) {
+            return foreign(call, type);
+        }
+        body.foreign().putIfAbsent(call, new Provenance.Unknown());
+        return Optional.empty();
     }
 
     /** Follows a foreign object through a library's containers and callbacks, and finds those that a library reads. */

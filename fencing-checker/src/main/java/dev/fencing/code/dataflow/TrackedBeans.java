@@ -294,8 +294,9 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
                         .orElse(false);
     }
 
-    private static boolean isFinal(Known in, Field field) {
+    static boolean isFinal(Known in, Field field) {
         return field.isFinal()
-                || LibraryTypes.hasFinalFields(in.type().annotations().stream().map(Annotation::type));
+                || (LibraryTypes.hasFinalFields(in.type().annotations().stream().map(Annotation::type))
+                        && !Trees.hasAnnotation(field.annotations(), "NonFinal"));
     }
 }

@@ -252,8 +252,9 @@ public final class EntityChanges {
                 : targets.stream();
     }
 
-    private static Optional<Expression> assigned(TypedBody body, Expression expression) {
-        return expression instanceof Expression.Assignment assignment && LazyCollections.isCreatedBy(body, assignment)
+    private Optional<Expression> assigned(TypedBody body, Expression expression) {
+        return expression instanceof Expression.Assignment assignment
+                        && LazyCollections.isCreatedBy(graph.module(), body, assignment)
                 ? Optional.empty()
                 : Trees.changedBy(expression);
     }

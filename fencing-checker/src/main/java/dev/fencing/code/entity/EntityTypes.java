@@ -6,16 +6,15 @@ import dev.fencing.code.entity.Change.Origin;
 import dev.fencing.code.entity.Change.Source;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Converters;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -40,16 +39,7 @@ public record EntityTypes(CallGraph graph, FencedEntities entities) {
                 && targets.stream()
                         .allMatch(each -> !each.hasBody()
                                 && mappingTargets(each).isEmpty()
-                                && each.in().type().annotations().stream()
-                                        .anyMatch(annotation ->
-                                                isMapper(annotation, each.in().file())));
-    }
-
-    private boolean isMapper(Annotation annotation, SourceFile file) {
-        String type = graph.module().names(file).qualified(annotation.type(), "");
-        return type.equals(ManagedEntities.MAPPER)
-                || file.imports().stream()
-                        .anyMatch(each -> each.onDemand() && (each.name() + "." + type).equals(ManagedEntities.MAPPER));
+                                && Converters.isOne(graph.module(), each.in()));
     }
 
     static List<Origin> mappingTargets(Member member) {

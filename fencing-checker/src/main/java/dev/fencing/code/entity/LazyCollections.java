@@ -1,7 +1,11 @@
 package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.PassedTest;
 import dev.fencing.code.tree.Expression;
@@ -14,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Recognises a getter that creates its collection on demand. Hibernate never loads an association as null, so this
- * changes no stored row.
+ * changes no stored row. A collection in a JSON or array column can be null, and creating it is a write.
  *
  * <pre>{@code
  * if (lines == null) lines = new ArrayList<>();
@@ -25,14 +29,24 @@ final class LazyCollections {
 
     private LazyCollections() {}
 
-    static boolean isCreatedBy(TypedBody body, Expression.Assignment store) {
+    static boolean isCreatedBy(ProgramIndex module, TypedBody body, Expression.Assignment store) {
         Expression field = store.target();
         return !body.member().method().isVoid()
                 && body.syntax().initialValue(store.value()).orElse(store.value()) instanceof Expression.New created
                 && created.arguments().isEmpty()
                 && body.type(field).isContainer()
                 && (body.member().isCompiled() || body.types().ownField(field).isPresent())
+                && body.field(field).filter(known -> isManaged(module, known)).isPresent()
                 && followsNullTest(body, store);
+    }
+
+    private static boolean isManaged(ProgramIndex module, KnownField field) {
+        Attribute attribute = Attribute.of(module, field);
+        // An association in a mapping file has no annotation, but its elements are entities.
+        return attribute.isAssociation()
+                || !attribute.isPersistent()
+                || (module.mapped(attribute.owner()).isPresent()
+                        && Entities.of(module).of(attribute.target()).isPresent());
     }
 
     private static boolean followsNullTest(TypedBody body, Expression.Assignment store) {

@@ -291,7 +291,7 @@ public final class EntryPoints {
     }
 
     private boolean isCalled(Member member) {
-        return links.to(member).stream().anyMatch(link -> isOutside(link, member));
+        return links.to(member).stream().anyMatch(link -> isOutside(link, member)) || module.isCalledElsewhere(member);
     }
 
     private static boolean isOutside(Link link, Member member) {

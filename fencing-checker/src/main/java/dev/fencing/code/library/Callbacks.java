@@ -154,6 +154,14 @@ public final class Callbacks {
         return WRAPPERS.contains(method);
     }
 
+    /** Whether a method is the one by which a general functional interface of Java or Kotlin takes its arguments. */
+    public static boolean runsFunction(String type, String method) {
+        // Without a class path, a wildcard import leaves a name unqualified.
+        return method.matches("apply.*|accept|test|invoke")
+                && type.matches(
+                        "(java\\.util\\.function\\.|kotlin\\.jvm\\.functions\\.)?\\w*(Function\\d*|Consumer|Predicate|Operator)");
+    }
+
     /**
      * Whether a library's method gives another value each time, as that of a queue, counter or random generator does.
      */

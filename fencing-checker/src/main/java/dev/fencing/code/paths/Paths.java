@@ -169,7 +169,9 @@ public final class Paths {
         return step.start().or(() -> entry(member, step.reach())).or(() -> {
             // Members that only call each other have no entry point. Nor can callers answer for a write that only
             // the compiler's types reveal, if it had not analysed this file when they were checked.
-            boolean orphan = contexts.of(member).isEmpty() && !entries.isDeclaration(member);
+            boolean orphan = contexts.of(member).isEmpty()
+                    && !entries.isDeclaration(member)
+                    && Links.of(graph).above(Stream.of(member)).stream().noneMatch(graph.module()::isCalledElsewhere);
             return orphan || !reached.get(member).contains(step.reach())
                     ? Optional.of(entries.ofUncalled(member))
                     : Optional.empty();

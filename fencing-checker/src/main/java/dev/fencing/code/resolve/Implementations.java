@@ -43,8 +43,23 @@ public final class Implementations {
             return List.of();
         }
         return subclasses(open.owner()).stream()
-                .flatMap(Known::methods)
-                .filter(method -> module.methods().overrides(method, open, method.className()) && method.hasBody())
+                // A class may implement an interface with a method that it inherits from a class which does not.
+                .flatMap(heir -> module.hierarchy(heir).stream()
+                        .filter(in -> in.isSame(heir)
+                                || !(in.isInterface()
+                                        || module.areRelated(in.type().qualifiedName(), open.owner())))
+                        .map(in -> in.methods()
+                                .filter(method -> module.methods()
+                                                .overrides(
+                                                        method,
+                                                        open,
+                                                        heir.type().qualifiedName())
+                                        && method.hasBody())
+                                .toList())
+                        .filter(found -> !found.isEmpty())
+                        .limit(1)
+                        .flatMap(List::stream))
+                .distinct()
                 .toList();
     }
 

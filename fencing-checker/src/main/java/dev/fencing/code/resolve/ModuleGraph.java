@@ -1,6 +1,7 @@
 package dev.fencing.code.resolve;
 
 import dev.fencing.code.tree.SourceFile;
+import java.util.List;
 
 /** How the modules of a build are related, where their sources are analysed as one program. */
 public interface ModuleGraph {
@@ -23,4 +24,12 @@ public interface ModuleGraph {
 
     /** Whether two files may be in one process. They are not if they belong to separate applications. */
     boolean runTogether(SourceFile one, SourceFile other);
+
+    /**
+     * Whether an application that is analysed separately calls a method, and so judges the paths through it.
+     * {@code types} are the simple names of its class and supertypes.
+     */
+    default boolean isCalledElsewhere(Member method, List<String> types) {
+        return false;
+    }
 }

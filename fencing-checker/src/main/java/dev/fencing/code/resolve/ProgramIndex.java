@@ -219,6 +219,13 @@ public final class ProgramIndex {
         return modules.runTogether(one.file(), other.file());
     }
 
+    /** See {@link ModuleGraph#isCalledElsewhere}. */
+    public boolean isCalledElsewhere(Member method) {
+        return modules.isCalledElsewhere(
+                method,
+                hierarchy(method.in()).stream().map(each -> each.type().name()).toList());
+    }
+
     /** A parameter of a method that is declared among the sources. */
     public Optional<Parameter> parameter(Callee callee, int index) {
         return methods.declaration(callee)

@@ -1,6 +1,9 @@
 package dev.fencing.code.state;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -11,6 +14,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Callee;
@@ -48,6 +52,19 @@ public final class MethodState {
      */
     public record Handed(Callee to, int position, Span at, Provenance source) {}
 
+    /** An argument that a method believes to be the epoch, although the method that the call names does not say so. */
+    public record Owed(Expression.Call call, Expression argument, EpochDuties.Duty duty, Provenance source) {
+        public boolean isConstant(TypedBody in) {
+            return in.syntax().sources().ends(argument).stream()
+                    .map(end -> in.field(end)
+                            .filter(each -> each.field().isFinal())
+                            .flatMap(each -> each.field().initializer())
+                            .orElse(end))
+                    .flatMap(end -> Trees.expressionsIn(end).stream())
+                    .allMatch(each -> each instanceof Expression.Value || each instanceof Expression.Operation);
+        }
+    }
+
     /** A call with its evaluated arguments. {@code inPlace} is set if the returned string was inlined. */
     public record EvaluatedCall(Callee callee, Span call, List<Value> arguments, List<Span> spans, boolean inPlace) {}
 
@@ -78,6 +95,7 @@ public final class MethodState {
     private final Set<Span> claimLoops = new HashSet<>();
     private final List<Statement> code = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
+    private final List<Owed> owed = new ArrayList<>();
     private final Set<Handed> handed = new LinkedHashSet<>();
     private final IdentityHashMap<Expression, Provenance> foreign = new IdentityHashMap<>(2);
     private final Map<Span, Value> assumed = new HashMap<>();
@@ -278,6 +296,14 @@ public final class MethodState {
 
     public List<Passed> passed() {
         return passed;
+    }
+
+    public List<Owed> owed() {
+        return owed;
+    }
+
+    public TypedBody typed() {
+        return CallGraph.of(module).body(types().member());
     }
 
     public Set<Handed> handed() {

@@ -1,5 +1,6 @@
 package dev.fencing.code.state;
 
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CallPaths;
@@ -51,6 +52,16 @@ public record Problem(
                 at,
                 "'" + method + "' returns void, which drops the update count. A rejected write can go unnoticed.",
                 "Return int, and stop the job if it is 0.");
+    }
+
+    /** Describes a mark that the callers of its method do not see. */
+    public static Problem hasUncheckedCallers(Parameter marked) {
+        return new Problem(
+                Rule.UnverifiableEpoch,
+                marked.span(),
+                "The callers of this code do not see the @FencingEpoch of '" + marked.name()
+                        + "', so they can pass any number.",
+                "Let them call a method of your own class or interface that marks this parameter, or pass a record with a @FencingEpoch component instead of the number.");
     }
 
     public Problem fixedBy(FixKind kind) {

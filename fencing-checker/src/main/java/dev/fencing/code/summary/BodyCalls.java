@@ -80,7 +80,9 @@ public final class BodyCalls implements CallFacts {
 
     private RejectionSummary summarize(Expression call) {
         CallSite site = site(call);
-        if (exempt.test(site, call.span()) || startsJob(site)) {
+        if (exempt.test(site, call.span())
+                || startsJob(site)
+                || new ClaimedCalls(body, summaries).isOfOtherSubclass(call, site)) {
             return RejectionSummary.NONE;
         }
         if (site.is(Operation.ChecksClaim.class)) {
@@ -111,10 +113,20 @@ public final class BodyCalls implements CallFacts {
                         outcome == Operation.Outcome.COUNT ? NoRow.ofCount(type).asFact() : other);
             }
         }
-        return site.callee()
+        RejectionSummary declared = site.callee()
                 .filter(callee -> callee.answers() || callee.signals() || summaries.sharesClaim(site))
                 .map(summaries::rejection)
                 .orElse(RejectionSummary.NONE);
+        return declared.result().isPresent()
+                ? declared
+                : underClaim(call).map(summaries::rejection).reduce(declared, RejectionSummary::join);
+    }
+
+    private Stream<Callee> underClaim(Expression call) {
+        return new ClaimedCalls(body, summaries)
+                .behind(call, site(call))
+                .filter(each -> !exempt.test(each, call.span()) && !startsJob(each))
+                .flatMap(each -> each.callee().stream());
     }
 
     private boolean executes(MethodState callee) {
@@ -137,7 +149,8 @@ public final class BodyCalls implements CallFacts {
                                 && use.at().equals(call.span())
                                 && summaries.sql().areFenced(use))
                 || (summaries.sharesClaim(site)
-                        && site.callee().filter(summaries::hasEffect).isPresent());
+                        && site.callee().filter(summaries::hasEffect).isPresent())
+                || underClaim(call).anyMatch(summaries::hasEffect);
     }
 
     @Override

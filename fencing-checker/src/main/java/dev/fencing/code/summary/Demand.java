@@ -1,5 +1,6 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.calls.ClaimImplementations;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
@@ -90,6 +91,7 @@ public final class Demand {
                 || file.types().stream()
                         .anyMatch(type -> module.type(type.qualifiedName()).isEmpty())
                 || (declarative && types.stream().anyMatch(this::isMapperOrDeclared))
+                || !ClaimImplementations.in(module, file).isEmpty()
                 || unlisted.occurIn(file)) {
             return Optional.of(member -> true);
         }

@@ -1,5 +1,6 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.calls.EpochDuties;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.models.mybatis.InheritedWrites;
 import dev.fencing.code.resolve.EpochTypes;
@@ -126,7 +127,10 @@ final class Exports {
                 mayCarry(parameter.type(), parameter.arguments(), in, export);
                 handlesStrings |= isString(parameter.type());
             }
-            if (fencing || method.result().endsWith("Clause") || writesForCallers(in, method)) {
+            if (fencing
+                    || hasEpochDuty(new Member(in, method))
+                    || method.result().endsWith("Clause")
+                    || writesForCallers(in, method)) {
                 add(export);
             } else if (sql && handlesStrings) {
                 Member code = new Member(in, method);
@@ -143,6 +147,13 @@ final class Exports {
                                 each -> new EpochObjects(module).carries(StaticType.of(module.qualified(each, in))))) {
             add(export);
         }
+    }
+
+    private boolean hasEpochDuty(Member method) {
+        Set<Member> believing = EpochDuties.of(module).named(method.method().name());
+        return !believing.isEmpty()
+                && module.methods().namedBodies(module.methods().callee(method)).stream()
+                        .anyMatch(believing::contains);
     }
 
     private boolean writesForCallers(Known in, Method method) {

@@ -3,9 +3,9 @@ package dev.fencing.code.summary;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.models.mapping.Converters;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.CallSite;
@@ -72,16 +72,10 @@ public final class InputReads {
                 && graph.declared(callee.owner(), callee.name()).stream()
                         .anyMatch(method -> method.in().isInterface()
                                 && !method.hasBody()
-                                && !isConverter(method.in())
+                                && !Converters.isOne(module, method.in())
                                 && graph.compiledImplementations(method)
                                         .findAny()
                                         .isEmpty());
-    }
-
-    /** A generated converter returns only what it is given. */
-    private boolean isConverter(ProgramIndex.Known in) {
-        return in.type().annotations().stream()
-                .anyMatch(each -> module.qualified(each.type(), in).equals(ManagedEntities.MAPPER));
     }
 
     private boolean isQuery(TextExpression sql) {

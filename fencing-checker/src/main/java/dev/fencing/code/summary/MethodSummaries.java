@@ -284,6 +284,10 @@ public final class MethodSummaries {
                 || calls(body, Operation.Fences.class)
                 || body.calls().values().stream().anyMatch(BodyCalls::opensTransaction);
         return callee.isFencedWrite()
+                || (body(callee).isEmpty()
+                        && module.implementations().overrides(callee).stream()
+                                .map(module.methods()::callee)
+                                .anyMatch(this::hasEffect))
                 || body(callee)
                         .filter(fences.or(body -> !body.effects().isEmpty()))
                         .isPresent();

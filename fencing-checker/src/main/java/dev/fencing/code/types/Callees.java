@@ -135,6 +135,15 @@ public final class Callees {
                         .toList();
     }
 
+    /** Whether the types of a call's arguments permit it to run a method. */
+    public boolean fits(Expression.Call call, Member method) {
+        return types.syntax().isReference(call)
+                || (Methods.takes(method.method(), call.arguments().size())
+                        && !new Overloads(types)
+                                .of(call, List.of(module.methods().callee(method)))
+                                .isEmpty());
+    }
+
     private boolean isVisible(Callee callee) {
         return !module.methods().isPrivate(callee)
                 || module.type(callee.owner())

@@ -4,6 +4,7 @@ import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
@@ -192,6 +193,11 @@ final class TypeInference {
         StaticType receiver = of(types.receiver(call));
         if (call.name().equals(BodySyntax.CONSTRUCTOR)) {
             return receiver;
+        }
+        if ((call.name().equals("valueOf") || call.name().equals("values"))
+                && module.type(receiver.name()).filter(Known::isEnum).isPresent()
+                && !types.callees().hasSource(call)) {
+            return call.arguments().isEmpty() ? StaticType.of(receiver.name() + "[]") : receiver;
         }
         LibraryResults library = new LibraryResults(types);
         Optional<StaticType> listed = library.listed(call);

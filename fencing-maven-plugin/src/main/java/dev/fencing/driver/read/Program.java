@@ -30,6 +30,7 @@ public final class Program implements AutoCloseable {
     private final DeclaredNames names;
     private final SharedTrees trees;
     private final Map<String, LoadedModule> moduleOfFile = new HashMap<>();
+    private final Map<LoadedModule, Program> otherUsers = new HashMap<>();
     private @Nullable ProjectClassPath classPath;
     private @Nullable JavaSources sources;
     private @Nullable Declarations annotated;
@@ -141,7 +142,8 @@ public final class Program implements AutoCloseable {
                     SqlParser.forDialect(config().dialect(), drivers()),
                     new FileRelations(
                             ofFiles((user, used) -> relations.withUsed(user).contains(used)),
-                            ofFiles(relations::runTogether)),
+                            ofFiles(relations::runTogether),
+                            this::isCalledElsewhere),
                     trees);
             sources.configureNames(names.prefixes(), names::isInSchema);
             sources.disableOpenInView(this::disablesOpenInView);
@@ -159,6 +161,36 @@ public final class Program implements AutoCloseable {
         return module.config().root().equals(config().root())
                 ? file.path()
                 : ReportPath.of(config().root(), file.file());
+    }
+
+    /**
+     * A shared module is judged with only one of the applications that have classes of the same name. A method that
+     * another of them calls is no entry point.
+     */
+    private boolean isCalledElsewhere(FileRelations.Callers callers) {
+        return Stream.ofNullable(moduleOfFile.get(callers.path()))
+                .filter(own::contains)
+                .flatMap(home -> relations.withUsers(home).stream())
+                .filter(user -> !read.contains(user)
+                        && !relations.servesTests(user)
+                        && user.module().tableGroup().equals(tableGroup()))
+                .filter(user -> mentions(user, callers.name())
+                        && callers.types().stream().anyMatch(type -> mentions(user, type)))
+                .map(user -> otherUsers
+                        .computeIfAbsent(
+                                user,
+                                key -> new Program(
+                                        List.of(user),
+                                        List.copyOf(relations.withUsed(user)),
+                                        relations,
+                                        names,
+                                        new SharedTrees()))
+                        .sources())
+                .anyMatch(callers.areIn());
+    }
+
+    private static boolean mentions(LoadedModule module, String word) {
+        return module.inputs().sources().stream().anyMatch(file -> file.text().contains(word));
     }
 
     /** It is not known whose settings win, so all modules that have any must agree. */
@@ -184,6 +216,8 @@ public final class Program implements AutoCloseable {
     /** Frees the analyses and the class path. The syntax trees stay until the next program is parsed. */
     @Override
     public void close() {
+        otherUsers.values().forEach(Program::close);
+        otherUsers.clear();
         sources = null;
         if (classPath != null) {
             classPath.close();

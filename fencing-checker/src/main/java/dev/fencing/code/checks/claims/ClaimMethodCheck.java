@@ -1,7 +1,10 @@
 package dev.fencing.code.checks.claims;
 
+import dev.fencing.code.calls.ClaimImplementations;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ExternalEffects;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
@@ -14,8 +17,10 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
@@ -29,6 +34,7 @@ import dev.fencing.write.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Checks a {@code @ClaimStatement} method, whose result is trusted as an epoch: it must claim, and return its own
@@ -78,6 +84,7 @@ public final class ClaimMethodCheck {
                     .ifPresent(values -> new ClaimResultCheck(body, values, steps, summaries).check());
             new RowMapperCheck(body, declared, steps, summaries).check();
         }
+        ClaimImplementations.in(module, body.file()).forEach(each -> checkImplementation(body, each));
         Optional<Method> method = body.place().method();
         Optional<Annotation> annotation =
                 method.flatMap(each -> body.names().ours(each.annotations(), "ClaimStatement"));
@@ -103,13 +110,64 @@ public final class ClaimMethodCheck {
                 ? hasClaimingSql(module.methods().callee(body.place().in(), method.orElseThrow()))
                 : mayClaim(body) || MethodSummaries.callees(body).anyMatch(claiming);
         if (!claims) {
-            body.report(
-                    Rule.UnfencedClaim,
-                    at,
-                    method.orElseThrow().name()
-                            + " claims nothing, so a stale worker could call it to get the newest epoch.",
-                    "Return the epoch from the statement that takes the lease. If a lock service or stored routine issues it, declare that with @ClaimStatement(externalArbiter = \"...\").");
+            reportNoClaim(body, at, method.orElseThrow().name());
         }
+    }
+
+    private void checkImplementation(MethodState body, ClaimImplementations.Implementation found) {
+        Span code = found.code();
+        Optional<Member> whole =
+                body.place().member().filter(each -> each.method().span().equals(code));
+        if (whole.isEmpty()
+                && body.code().stream().noneMatch(each -> each.span().contains(code))) {
+            return;
+        }
+        Member claim = found.claim();
+        boolean isExternal = module.names(claim.in().file())
+                .ours(claim.method().annotations(), "ClaimStatement")
+                .filter(each ->
+                        !module.string(each, "externalArbiter", claim.in()).isBlank())
+                .isPresent();
+        boolean mayClaim;
+        if (isExternal) {
+            // ClaimCalls judges the result of a method that overrides the claim itself.
+            mayClaim = body.place().claims()
+                    || found.results().stream()
+                            .flatMap(body.types().syntax()::chain)
+                            .map(Trees::methodOf)
+                            .noneMatch(ExternalEffects::isNondeterministic);
+        } else if (body.code().isEmpty()) {
+            mayClaim = hasClaimingSql(module.methods().callee(whole.orElseThrow()));
+        } else {
+            mayClaim = found.results().stream().allMatch(each -> isNoJob(body, each))
+                    || mayClaim(body)
+                    || body.calls().entrySet().stream()
+                            .anyMatch(call -> code.contains(call.getKey().span())
+                                    && call.getValue().callee().filter(claiming).isPresent());
+        }
+        if (!mayClaim) {
+            reportNoClaim(body, code, "This implementation of " + claim.method().name());
+        }
+    }
+
+    /** An implementation may be switched off, and hand out no job. */
+    private static boolean isNoJob(MethodState body, Expression result) {
+        return result instanceof Expression.Call call
+                ? call.arguments().isEmpty()
+                        && call.name().matches("of|empty.*")
+                        && !body.callees().hasSource(call)
+                : result instanceof Expression.New made
+                        ? made.arguments().isEmpty() && Containers.isContainer(made.type())
+                        : Stream.of("null", "false", "0", "0L", "-1", "-1L")
+                                .anyMatch(each -> Trees.isLiteral(result, each));
+    }
+
+    private static void reportNoClaim(MethodState body, Span at, String subject) {
+        body.report(
+                Rule.UnfencedClaim,
+                at,
+                subject + " claims nothing, so a stale worker could call it to get the newest epoch.",
+                "Return the epoch from the statement that takes the lease. If a lock service or stored routine issues it, declare that with @ClaimStatement(externalArbiter = \"...\").");
     }
 
     private boolean mayClaim(Callee callee) {

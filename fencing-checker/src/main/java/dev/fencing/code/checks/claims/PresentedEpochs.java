@@ -2,6 +2,7 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.EpochDuties;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.sql.EpochCheck;
@@ -104,7 +105,7 @@ public final class PresentedEpochs {
                         .isPresent());
     }
 
-    private boolean isReaper(Callee callee, int position) {
+    boolean isReaper(Callee callee, int position) {
         List<Member> bodies = Lambdas.of(module).allBodies(callee);
         return bodies.isEmpty()
                 ? declared.uses(callee).stream().anyMatch(use -> reaps(use, contextOf(callee, use)))
@@ -184,6 +185,12 @@ public final class PresentedEpochs {
 
     boolean presents(Callee callee, int position) {
         return presented.get(new Argument(callee, position)).contains(true);
+    }
+
+    /** The method of a local class is not evaluated on its own, so its mark decides. */
+    boolean presents(EpochDuties.Slot marked) {
+        return module.signature(marked.method().className()).isEmpty()
+                || presents(module.methods().callee(marked.method()), marked.position());
     }
 
     private boolean find(Argument key) {
@@ -292,7 +299,11 @@ public final class PresentedEpochs {
                                 && isFence(use, ClaimContext.of(body, use, WriteContext.NONE))
                                 && !reaps(use, ClaimContext.of(body, use, WriteContext.NONE))))
                 .map(SqlUse.Bound::at);
-        return Stream.concat(Stream.concat(passed, handed), bound);
+        Stream<Span> owed = body.owed().stream()
+                .filter(each -> EpochResults.isGiven(each.source())
+                        && presents(each.duty().marked()))
+                .map(each -> each.argument().span());
+        return Stream.concat(Stream.concat(passed, handed), Stream.concat(bound, owed));
     }
 
     private boolean binds(SqlUse use, Argument key) {

@@ -67,11 +67,12 @@ public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
                 .flatMap(CallSite::callee)
                 .filter(callee -> callee.parameters() == 0
                         && EpochFields.of(body.module()).holdsClaim(callee.result()))
-                .flatMap(callee -> body.module()
-                        .methods()
-                        .declaration(callee)
-                        .flatMap(Trees::onlyResult)
-                        .flatMap(result -> body.module().field(callee.owner(), Trees.nameOf(Trees.root(result)))))
+                .flatMap(callee -> body.module().methods().namedBodies(callee).stream()
+                        .flatMap(getter -> Trees.onlyResult(getter.method())
+                                .flatMap(result ->
+                                        body.module().field(getter.className(), Trees.nameOf(Trees.root(result))))
+                                .stream())
+                        .findFirst())
                 .or(() -> body.types().fieldBehind(call));
     }
 

@@ -125,6 +125,7 @@ public final class PathCheck {
                     .forEach(route -> entries.add(
                             entryPoint(route, route.verdict() != Verdict.ACCEPTED && allowed.contains(table(route)))));
             paths.steps(member).forEach(step -> list(step, findings));
+            new StoredWriterCheck(graph, paths).check(member, findings);
             checked.mismatches(member)
                     .forEach(each -> findings.add(
                             member,

@@ -56,7 +56,9 @@ public final class EpochCheck {
                                         Optional.of(new Indirection(Indirection.Role.UNSEEN_USE, Set.of(), "")))
                                 : new FormerReports(body.module()).addTo(finding, other, body));
             } else if (passed.source() instanceof Provenance.Unknown
-                    && reportsUnknown(body)
+                    && (reportsUnknown(body)
+                            || body.owed().stream()
+                                    .anyMatch(each -> each.argument().span().equals(passed.at())))
                     && !body.place().claims()) {
                 body.report(
                         Rule.UnverifiableEpoch,

@@ -19,6 +19,7 @@ import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -39,15 +40,22 @@ public final class OtherModules {
 
     private final TransactionModel model;
     private final Declarations tables;
+    private final Map<String, List<Finding>> beforeAdvice;
     private final Fixpoint<Member, Boolean> leavesView = new Fixpoint<>(this::leavesView);
 
-    public OtherModules(TransactionModel model, Declarations tables) {
+    /**
+     * {@code beforeAdvice} has the findings of each file as the checks gave them, because advice must not decide a
+     * verdict.
+     */
+    public OtherModules(TransactionModel model, Declarations tables, Map<String, List<Finding>> beforeAdvice) {
+        this.beforeAdvice = beforeAdvice;
         this.model = model;
         this.tables = tables;
     }
 
     /** Whether a body, a mapper file or a caller that javac cannot read may show the code to be correct. */
-    public boolean mayRefute(Finding finding, SourceFile file) {
+    public boolean mayRefute(Finding advised, SourceFile file) {
+        Finding finding = asChecked(advised);
         if (!usesOwnClaims()) {
             return false;
         } else if (needsPlugin(finding)) {
@@ -73,6 +81,13 @@ public final class OtherModules {
     /** Returns the same decision for the files that an incremental compilation skips. */
     public SkippedSources skipping(SkippedSources.Classes skipped) {
         return new SkippedSources(model, tables, this, skipped);
+    }
+
+    Finding asChecked(Finding advised) {
+        return beforeAdvice.getOrDefault(advised.path(), List.of()).stream()
+                .filter(each -> each.rule() == advised.rule() && each.start() == advised.start())
+                .findFirst()
+                .orElse(advised);
     }
 
     static boolean needsPlugin(Finding finding) {

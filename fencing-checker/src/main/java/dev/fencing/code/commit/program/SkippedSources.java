@@ -1,11 +1,16 @@
 package dev.fencing.code.commit.program;
 
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.table.Declarations;
@@ -47,7 +52,8 @@ public final class SkippedSources {
     }
 
     /** Whether a body or a caller in a skipped file may show the code to be correct. */
-    public boolean mayRefute(Finding finding, SourceFile file) {
+    public boolean mayRefute(Finding advised, SourceFile file) {
+        Finding finding = others.asChecked(advised);
         // A reaper or a cancel relies on the worker's statements, although neither calls the other.
         if (OtherModules.needsPlugin(finding) || finding.fixKind().isElsewhere()) {
             return true;
@@ -67,8 +73,11 @@ public final class SkippedSources {
             case UnfencedClaim -> mayBePartOfClaim(finding, member);
             // No other code turns a constant into the epoch of a claim.
             case EpochNotFromClaim ->
-                (finding.fixKind() != FixKind.TAKE_EPOCH || others.mayReadEpochOfEntity(finding, member))
-                        && touchesSkipped(member);
+                mayComeFromSkipped(finding, member)
+                        || (model.module().hasClaims()
+                                && (finding.fixKind() != FixKind.TAKE_EPOCH
+                                        || others.mayReadEpochOfEntity(finding, member))
+                                && touchesSkipped(member));
             case FencedResultIgnored ->
                 table.isEmpty()
                         && calleesAt(finding, member)
@@ -79,6 +88,25 @@ public final class SkippedSources {
             case UnverifiableEpoch, UnverifiableSql, UnusedAllowance -> touchesSkipped(member);
             default -> false;
         };
+    }
+
+    /** Whether a rejected epoch is the result of skipped code that has a claim, and so may return its epoch. */
+    private boolean mayComeFromSkipped(Finding finding, Member member) {
+        TypedBody body = model.graph().body(member);
+        List<Member> sources = model.expressionAt(member.in().file(), new Span(finding.start(), finding.end())).stream()
+                .flatMap(value -> body.syntax().sources().ends(value.at()).stream())
+                .flatMap(end -> end instanceof Expression.Call call ? body.reached(call).stream() : Stream.empty())
+                .toList();
+        return Worklist.closure(sources, model::callees).stream()
+                .filter(each -> skipped.contains(each.className()))
+                .anyMatch(each -> model.claims(each)
+                        || (each.hasBody()
+                                && (others.takesClaim(each)
+                                        || usesRuntime(model.graph().body(each)))));
+    }
+
+    private static boolean usesRuntime(TypedBody body) {
+        return body.syntax().calls().stream().anyMatch(call -> body.owner(call).startsWith("dev.fencing.runtime."));
     }
 
     /** A method that is given the epoch, or that answers for a claim, is the check on which its callers rely. */
@@ -110,13 +138,29 @@ public final class SkippedSources {
         // A claim check fences only its own transaction.
         boolean mayShareTransaction = !tables.claims().isEmpty()
                 && (model.mayBegin(member) || model.mayBeInTransaction(member) || isAtSkippedCall(finding, member));
+        boolean isInCallback = isInCallback(finding, member);
         List<Member> starts = others.startsOf(member);
         return !starts.isEmpty()
                 && starts.stream()
                         .allMatch(start -> hasSkippedCaller(start)
                                 || skippedCallees.get(start).stream()
-                                        .anyMatch(callee -> others.takesCallback(callee)
+                                        .anyMatch(callee -> (isInCallback && others.takesCallback(callee))
                                                 || (mayShareTransaction && mayCheck(callee))));
+    }
+
+    /** Whether a write, or a call on the way to it, is in a callback that is given to the application's own code. */
+    private boolean isInCallback(Finding finding, Member member) {
+        Stream<Mention> calls = model.links().above(Stream.of(member)).stream()
+                .flatMap(each -> model.links().to(each).stream())
+                .map(link -> new Mention(link.caller(), link.call()));
+        return isInCallback(member, new Span(finding.start(), finding.start()))
+                || calls.anyMatch(each -> isInCallback(each.member(), each.at().span()));
+    }
+
+    private boolean isInCallback(Member member, Span code) {
+        return model.links().from(member).stream()
+                .anyMatch(link -> link.call().span().contains(code)
+                        && link.call().arguments().stream().anyMatch(Trees::isFunction));
     }
 
     /** A claim check needs the job, in an argument or in a field. */

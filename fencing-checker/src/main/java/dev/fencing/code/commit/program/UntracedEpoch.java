@@ -13,6 +13,7 @@ import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ExternalEffects;
+import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.library.ThreadTransactions;
@@ -98,6 +99,7 @@ public final class UntracedEpoch {
     private boolean isRefuted;
     private boolean isMarked;
     private boolean isOverwritten;
+    private boolean mayBeClaim;
 
     private UntracedEpoch(TransactionModel model, Mention value) {
         this.model = model;
@@ -105,6 +107,7 @@ public final class UntracedEpoch {
         this.pending = Worklist.of(List.of(
                 new Step(value, "", false, true, Optional.empty(), value.at().span())));
         boolean isComplete = new Budget().attempt(() -> pending.forEach(this::follow));
+        mayBeClaim |= !isComplete || !isRefuted;
         isRefuted |= !isComplete || !hasOrigin;
     }
 
@@ -127,6 +130,11 @@ public final class UntracedEpoch {
                                 at.span(),
                                 "the key and the epoch are those of this worker's claim, and that no query or later claim replaces them"))
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether a value comes from a query, a constant or a clock, and on no way from a claim. */
+    public static boolean isOther(Mention value, TransactionModel model) {
+        return !new UntracedEpoch(model, value).mayBeClaim;
     }
 
     /** Whether a value comes from something that is marked as an epoch, and nothing refutes that. */
@@ -405,6 +413,7 @@ public final class UntracedEpoch {
     private void ofInput(Step step, TypedBody body, Expression callback) {
         Expression.Call runner = body.syntax().consumer(callback).orElse(null);
         if (runner == null) {
+            mayBeClaim = true;
             isRefuted = true;
         } else if (body.targetsWithBody(runner).isEmpty()) {
             pending.add(step.to(model.sql().isStatement(body, runner) ? runner : body.receiver(runner)));
@@ -422,6 +431,10 @@ public final class UntracedEpoch {
     private void ofCall(Step step, TypedBody body, Expression.Call call) {
         List<Member> targets = model.targets(body, call);
         boolean isStatement = model.sql().isStatement(body, call);
+        // In a program that declares no claim at all, any statement may be one.
+        mayBeClaim |= isStatement
+                ? !model.module().hasClaims() && !model.module().exists(FencingRuntime.TOKEN)
+                : body.owner(call).startsWith("dev.fencing.runtime.") && !step.isRaised();
         if (targets.stream().anyMatch(model::claims)
                 || (isStatement
                         && model.sql().of(body, call, List.of()).stream()
@@ -476,6 +489,7 @@ public final class UntracedEpoch {
 
     private void end(Step step) {
         hasOrigin = true;
+        mayBeClaim |= !step.isRaised();
         step.lostAt().ifPresent(at -> lost.add(new Position(at.member(), at.at().span())));
     }
 }

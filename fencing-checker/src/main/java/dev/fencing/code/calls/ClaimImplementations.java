@@ -1,0 +1,67 @@
+package dev.fencing.code.calls;
+
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.LambdaParameters;
+import dev.fencing.code.types.Lambdas;
+import dev.fencing.code.value.Callee;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the code that implements a {@code @ClaimStatement} method. Callers believe its result too. */
+public final class ClaimImplementations {
+
+    /** An overriding method or a lambda, with the expressions that it returns. */
+    public record Implementation(Member claim, Span code, List<Expression> results) {}
+
+    private final Map<String, List<Implementation>> byFile = new HashMap<>();
+
+    private ClaimImplementations(ProgramIndex module) {
+        CallGraph graph = CallGraph.of(module);
+        for (Member claim : EpochTypes.of(module).claimMethods()) {
+            Callee declared = module.methods().callee(claim);
+            // A repository may implement the method by declaring it again, with a query.
+            Stream.concat(
+                            module.implementations().overrides(declared).stream(),
+                            graph.subtypes(claim.className()).flatMap(type -> graph.selected(type, declared).stream()))
+                    .distinct()
+                    .filter(each -> !module.methods().callee(each).claims())
+                    .forEach(each -> add(
+                            each,
+                            new Implementation(
+                                    claim,
+                                    each.method().span(),
+                                    graph.results(each).map(Mention::at).toList())));
+            for (Mention lambda :
+                    claim.hasBody() ? List.<Mention>of() : Lambdas.of(module).implementing(claim.className())) {
+                TypedBody body = graph.body(lambda.member());
+                if (new LambdaParameters(body.types()).implemented(lambda.at()).equals(Optional.of(declared))) {
+                    add(
+                            lambda.member(),
+                            new Implementation(
+                                    claim, lambda.at().span(), body.syntax().results(lambda.at())));
+                }
+            }
+        }
+    }
+
+    public static List<Implementation> in(ProgramIndex module, SourceFile file) {
+        return module.shared(ClaimImplementations.class, ClaimImplementations::new)
+                .byFile
+                .getOrDefault(file.path(), List.of());
+    }
+
+    private void add(Member holder, Implementation found) {
+        byFile.computeIfAbsent(holder.in().file().path(), key -> new ArrayList<>())
+                .add(found);
+    }
+}

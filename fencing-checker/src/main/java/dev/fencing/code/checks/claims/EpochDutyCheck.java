@@ -1,0 +1,181 @@
+package dev.fencing.code.checks.claims;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.commit.program.UntracedEpoch;
+import dev.fencing.code.dataflow.EpochResults;
+import dev.fencing.code.execution.Components;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.Provenance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Judges the arguments that {@link EpochDuties} finds, and warns of a mark whose callers cannot be found.
+ *
+ * <p>Nothing at such a call asks for an epoch, so correct code may have carried it there in any way. An argument is an
+ * error only if it is known not to be the claim's. If its origin is merely lost, it gets a warning.
+ */
+public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, Contexts contexts) {
+
+    /** Returns the owed arguments that are not proved to be the claim's, apart from those that are already judged. */
+    public List<MethodState.Passed> unproved(MethodState body, List<MethodState.Passed> judged) {
+        List<MethodState.Passed> found = new ArrayList<>();
+        for (MethodState.Owed owed : body.owed()) {
+            Span at = owed.argument().span();
+            if (judged.stream().noneMatch(each -> each.at().equals(at) && each.source() instanceof Provenance.Other)) {
+                origin(body, owed)
+                        .ifPresent(source ->
+                                found.add(new MethodState.Passed(owed.call().name(), at, source)));
+            }
+        }
+        // A call may reach several methods, and an error for one makes a warning for another needless.
+        return found.stream()
+                .filter(each -> each.source() instanceof Provenance.Other
+                        || found.stream()
+                                .noneMatch(other ->
+                                        other.at().equals(each.at()) && other.source() instanceof Provenance.Other))
+                .toList();
+    }
+
+    private Optional<Provenance> origin(MethodState body, MethodState.Owed owed) {
+        Member member = body.types().member();
+        EpochDuties.Slot marked = owed.duty().marked();
+        List<Expression> ends = body.types().syntax().sources().ends(owed.argument()).stream()
+                .filter(end -> !isLeftToCallers(member, end))
+                .toList();
+        if (ends.isEmpty()) {
+            return Optional.empty();
+        } else if (!presented.presents(marked)) {
+            // The method may still store the epoch, for other code to present.
+            boolean isUnused = marked.method().hasBody()
+                    && model.graph()
+                            .body(marked.method())
+                            .syntax()
+                            .uses(marked.parameter())
+                            .isEmpty();
+            return isUnused || presented.isReaper(model.callee(marked.method()), marked.position())
+                    ? Optional.empty()
+                    : Optional.of(new Provenance.Unknown());
+        }
+        // Code passes 0 to an implementation that needs no epoch. A library's interface has any number of others.
+        boolean mayBeForOther = !model.graph().isApplication(body.typed().owner(owed.call()))
+                || (owed.duty().isOptional() && (isGeneric(body, owed) || owed.isConstant(body.typed())));
+        boolean isOther =
+                owed.source().isForeign() || UntracedEpoch.isOther(new Mention(member, owed.argument()), model);
+        return Optional.of(
+                isOther && !mayBeForOther && !body.place().claims() ? owed.source() : new Provenance.Unknown());
+    }
+
+    private boolean isLeftToCallers(Member member, Expression value) {
+        return model.graph().parameter(new Mention(member, value)) >= 0
+                && !member.isConstructor()
+                && !model.graph().body(member).syntax().isReassigned(value)
+                && !model.graph().callers(member).isEmpty()
+                && !EntryPoints.of(model.graph()).isCalledByFramework(member);
+    }
+
+    private static boolean isGeneric(MethodState body, MethodState.Owed owed) {
+        return body.callees().of(owed.call()).stream()
+                .flatMap(callee -> body.module().methods().parameters(callee).stream()
+                        .skip(owed.duty().position())
+                        .limit(1))
+                .anyMatch(StaticType::isVariable);
+    }
+
+    /**
+     * Warns where no argument can be judged, because a call and the method that it runs are not known to belong
+     * together.
+     */
+    public void checkUnfollowed(MethodState body) {
+        EpochDuties duties = EpochDuties.of(body.module());
+        body.calls().forEach((call, site) -> {
+            if (site.callee().isEmpty()
+                    && site.owner().isEmpty()
+                    && site.operations().isEmpty()) {
+                duties.named(Trees.methodOf(call)).stream()
+                        .filter(each -> mayRun(body, body.types().syntax().asCall(call), each))
+                        .findFirst()
+                        .ifPresent(target -> body.report(
+                                Rule.UnverifiableEpoch,
+                                call.span(),
+                                "This call may run " + PathMessages.name(target)
+                                        + ", but its epoch and its result are not checked, because the type of its receiver is unknown.",
+                                "Assign the receiver to a variable with a declared type."));
+            }
+        });
+        if (!body.place().epochs().isEmpty()) {
+            body.place()
+                    .member()
+                    .ifPresent(member -> duties.ofCallers(member)
+                            .map(EpochDuties.Duty::marked)
+                            .filter(marked -> marked.method().equals(member))
+                            .forEach(marked -> checkCallers(body, marked)));
+        }
+    }
+
+    private boolean mayRun(MethodState body, Expression.Call call, Member method) {
+        boolean mayBeOwn = body.callees().calledOn(call).isAny()
+                || model.links().from(body.types().member()).stream()
+                        .anyMatch(link -> link.callee().equals(method)
+                                && link.call().span().equals(call.span()));
+        return mayBeOwn
+                && !method.in().isSame(body.place().in())
+                && !method.method().isPrivate()
+                && body.callees().fits(call, method)
+                && body.typed().targets(call).isEmpty();
+    }
+
+    private void checkCallers(MethodState body, EpochDuties.Slot marked) {
+        Member member = marked.method();
+        CallGraph graph = model.graph();
+        boolean isCalledByContainer = member.isConstructor()
+                ? Components.of(graph).contains(member.className())
+                        && graph.callers(member).isEmpty()
+                : FrameworkCalls.of(graph).isListener(member)
+                        || graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean);
+        if (isCalledByContainer
+                || body.module()
+                        .hasSupertype(
+                                member.className(),
+                                type -> !graph.isApplication(type)
+                                        && Callbacks.runsFunction(
+                                                type, member.method().name()))) {
+            body.problems().add(Problem.hasUncheckedCallers(marked.parameter()));
+        }
+        // A module that is judged in another program, or not at all, may not have seen this implementation.
+        for (Member debtor : EpochDuties.of(body.module()).debtorsOf(member)) {
+            if (!contexts.isChecked(debtor)) {
+                MethodState caller = new EpochResults(body.module())
+                        .evaluate(debtor, Set.of())
+                        .body();
+                caller.owed().stream()
+                        .filter(each -> each.duty().marked().equals(marked))
+                        .flatMap(each -> origin(caller, each).stream())
+                        .forEach(source -> body.passEpoch(
+                                member.method().name(),
+                                marked.parameter().span(),
+                                source instanceof Provenance.Other other
+                                        ? new Provenance.Other(other.what() + " in " + PathMessages.name(debtor))
+                                        : source));
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.fencing.code.checks.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.paths.PathStep;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.Rule;
+
+/**
+ * Warns of a non-job writer in a callback that is stored, such as a lambda that is a bean. Its path begins at the code
+ * that stores it, so a job that runs it later would not be seen.
+ */
+record StoredWriterCheck(CallGraph graph, Paths paths) {
+
+    void check(Member member, FileFindings findings) {
+        for (PathStep step : paths.steps(member)) {
+            Reach reach = step.reach();
+            boolean isAccepted = reach.isCovered()
+                    && reach.table().hasEpochColumn()
+                    && paths.start(step)
+                            .filter(start -> reach.from(start) != Reach.Verdict.ACCEPTED)
+                            .isEmpty();
+            if (isAccepted && isStored(graph.body(member), step.at())) {
+                findings.add(
+                        member,
+                        Rule.UnknownEntryPoint,
+                        step.at().span(),
+                        reach.table().name(),
+                        "This stored callback writes " + step.table()
+                                + " through a @NonJobWriter, and it is not known whether a job runs it.",
+                        "Make this call in a method of a named class, and call that directly or through an interface of your own.");
+            }
+        }
+    }
+
+    private boolean isStored(TypedBody body, Expression code) {
+
+        return Placements.of(graph).of(body.member(), code).contains(Placements.Placement.ELSEWHERE)
+                && !new HandOffs(graph).isCertain(body.member(), code)
+                && body.syntax().enclosingClosure(code).isPresent()
+                && new HandOffs(graph)
+                        .around(body.member(), code)
+                        // Any other library runs the callback itself.
+                        .map(call -> Containers.takesElement(call.name()) || graph.isApplication(body.owner(call)))
+                        .orElse(true);
+    }
+}

@@ -1,0 +1,20 @@
+package dev.fencing.code.models.mapping;
+
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+
+/** Recognises the converters that MapStruct generates. Such a converter returns only what it is given. */
+public final class Converters {
+
+    private Converters() {}
+
+    public static boolean isOne(ProgramIndex module, Known in) {
+        return in.type().annotations().stream()
+                .map(each -> module.qualified(each.type(), in))
+                .anyMatch(type -> type.equals(ManagedEntities.MAPPER)
+                        || in.file().imports().stream()
+                                .anyMatch(each ->
+                                        each.onDemand() && (each.name() + "." + type).equals(ManagedEntities.MAPPER)));
+    }
+}
