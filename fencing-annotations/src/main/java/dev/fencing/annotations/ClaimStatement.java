@@ -16,9 +16,12 @@ import java.lang.annotation.Target;
 public @interface ClaimStatement {
 
     /**
-     * Names the arbiter if it is not a claim table, for example {@code "etcd lease revision"}. The result is then
-     * trusted as an epoch without a claiming statement, and the method is listed in the report. The arbiter must issue
-     * each epoch together with the lease, in increasing order.
+     * Names the source of the epoch if it is not a claim table, for example {@code "the sequence fence"}. The result,
+     * or the token in the lock handle that the method returns, is then trusted as an epoch, and the method is listed in
+     * the report.
+     *
+     * <p>Each call must return a greater number than all earlier ones. Take your lock first, then call this method
+     * once, and only then read what you will write. All writers of a table must use the same source.
      */
     String externalArbiter() default "";
 }

@@ -41,6 +41,7 @@ public final class HelpPage {
             "maintainers/soundness",
             "maven",
             "operations",
+            "own-lock",
             "paths",
             "recipes",
             "runtime",

@@ -112,6 +112,14 @@ public final class FrameworkCalls {
                         Names.simple(each.type()), Attribute.constants(each, "phase")));
     }
 
+    /** Whether a listener certainly waits for the end of its publisher's transaction. */
+    public boolean runsAfterTransaction(Member listener) {
+        return !runsBeforeCommit(listener)
+                && listenerAnnotations(listener)
+                        .allMatch(each -> each.is("TransactionalEventListener")
+                                || BackgroundWork.isAsynchronous(Names.simple(each.type())));
+    }
+
     /** Whether Spring publishes the result of another listener, or of an aggregate's method, to a listener. */
     public boolean receivesResults(Member listener) {
         return Stream.concat(listeners.stream(), aggregates.stream())

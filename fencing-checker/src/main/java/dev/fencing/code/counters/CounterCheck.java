@@ -145,7 +145,8 @@ public final class CounterCheck {
 
     private Optional<Finding> check(FencedTable table, List<Member> writers, Set<Source> found) {
         List<Counter> counters = found.stream().map(Source::counter).distinct().toList();
-        if ((counters.size() < 2 && counters.stream().noneMatch(Counter::isMany))
+        if ((counters.stream().map(Counter::name).distinct().count() < 2
+                        && counters.stream().noneMatch(Counter::isMany))
                 || writers.stream()
                         .anyMatch(each -> Suppressions.cover(graph.annotations(each), Rule.IncomparableEpochs))) {
             return Optional.empty();

@@ -219,8 +219,16 @@ final class EpochSources {
     }
 
     private Optional<Counter> ofStatement(Member caller, Expression.Call call, Member claim, Annotation annotation) {
-        if (annotation.value("externalArbiter").isPresent()) {
-            return Optional.empty();
+        Optional<String> arbiter = module.methods().externalArbiter(claim);
+        if (arbiter.isPresent()) {
+            // Two methods may describe one sequence in different words.
+            return Optional.of(new Counter(
+                    EpochCounters.drawnIn(sql(claim))
+                            .flatMap(Counter::shared)
+                            .map(Counter::name)
+                            .orElse('"' + arbiter.get() + '"'),
+                    false,
+                    "draw every token from one sequence"));
         }
         List<String> named = module.strings(annotation, "value", claim.in());
         String sql = sql(claim);

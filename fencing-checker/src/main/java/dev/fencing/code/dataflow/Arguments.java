@@ -3,6 +3,8 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.calls.EpochDuties;
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.heuristics.SqlValues;
+import dev.fencing.code.library.ExternalEffects;
+import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
@@ -11,6 +13,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
@@ -108,7 +111,8 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                 Provenance source = values.get(epoch).origin(evaluator.written(at));
                 if (!onlyMakesObject(callee)) {
                     // In a claim method, a ticket that is not the stored one matches no row.
-                    if (!(body.place().claims() && isTicket(callee, epoch))) {
+                    if (!(body.place().claims()
+                            && (isTicket(callee, epoch) || wrapsIssued(callee, arguments.get(epoch))))) {
                         body.passEpoch(name, at, source);
                     }
                 } else if (source instanceof Provenance.Other) {
@@ -140,6 +144,24 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                 && (callee.name().equals(BodySyntax.CONSTRUCTOR)
                         || (evaluator.objects().carries(callee.result())
                                 && !body.module().methods().bodies(callee).isEmpty()));
+    }
+
+    /** The number of an external arbiter is believed in a lock handle, as it is when it is returned by itself. */
+    private boolean wrapsIssued(Callee callee, Expression number) {
+        BodySyntax syntax = body.types().syntax();
+        return (callee.name().equals(BodySyntax.CONSTRUCTOR)
+                        || (!callee.isFencedWrite() && callee.result().equals(callee.owner())))
+                && body.place()
+                        .member()
+                        .flatMap(body.module().methods()::externalArbiter)
+                        .isPresent()
+                && syntax.sources().ends(number).stream()
+                        .allMatch(end -> end instanceof Expression.Call
+                                || syntax.inputOf(end).isPresent())
+                && syntax.sources().ends(number).stream()
+                        .flatMap(syntax::chain)
+                        .map(Trees::methodOf)
+                        .noneMatch(name -> ExternalEffects.isNondeterministic(name) || JavaTime.readsClock(name));
     }
 
     private boolean isTicket(Callee callee, int index) {

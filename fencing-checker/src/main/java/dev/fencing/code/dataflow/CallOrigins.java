@@ -55,9 +55,7 @@ final class CallOrigins {
             replaced.apply(expression);
         }
         Value value = body.assumed()
-                .getOrDefault(
-                        expression.span(),
-                        types.hasTickets() ? defaulted(expression).orElse(evaluated) : evaluated);
+                .getOrDefault(expression.span(), types.hasTickets() ? asTicket(expression, evaluated) : evaluated);
         values.put(expression, value);
         objects.foreign(value).ifPresent(origin -> body.foreign().put(expression, origin));
         return value;
@@ -79,7 +77,7 @@ final class CallOrigins {
                 .or(() -> types.hasTickets() ? new TicketRows(body, evaluator).of(call, arguments) : Optional.empty())
                 .or(() -> callee.flatMap(known -> results.ofCallee(call, known, object, arguments, result)))
                 .or(() -> object.flatMap(each -> fields().ofGetter(call, each, result)))
-                .or(() -> types.hasTickets() && NewTickets.of(body.module()).isOne(body, call)
+                .or(() -> types.hasTickets() && NewTickets.of(body.module()).isOne(body, call, result)
                         ? Optional.of(Value.claim())
                         : Optional.empty())
                 .or(() -> result instanceof Value.Plain && !result.isClaim()
@@ -169,11 +167,16 @@ final class CallOrigins {
                 .filter(value -> value.isClaim() || value.isForeign());
     }
 
-    private Optional<Value> defaulted(Expression ticket) {
+    private Value asTicket(Expression ticket, Value evaluated) {
+        if (ticket instanceof Expression.Concatenation
+                && NewTickets.of(body.module()).isOne(body, ticket, evaluated)) {
+            return Value.claim();
+        }
         return new NullDefaults(body.types().syntax())
                 .defaulted(ticket)
                 .map(this::valueOf)
-                .filter(value -> value.isClaim() || value.isForeign());
+                .filter(value -> value.isClaim() || value.isForeign())
+                .orElse(evaluated);
     }
 
     /** No epoch is negative, so the greater of it and 0 is the epoch. */

@@ -11,14 +11,16 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.types.FreshValues;
+import dev.fencing.code.value.Value;
+import dev.fencing.text.Expansion;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Recognises the calls that make the ticket of a claim. Such a value matches no row but the one that is claimed with
- * it.
+ * Recognises the expressions that make the ticket of a claim. Such a value matches no row but the one that is claimed
+ * with it.
  */
 final class NewTickets {
 
@@ -36,15 +38,25 @@ final class NewTickets {
         return module.shared(NewTickets.class, "", () -> new NewTickets(module));
     }
 
-    boolean isOne(MethodState body, Expression.Call call) {
+    boolean isOne(MethodState body, Expression code, Value value) {
         Optional<Member> member = body.place().member();
-        return call.arguments().isEmpty()
-                && member.isPresent()
+        BodySyntax syntax = body.types().syntax();
+        // The ticket may be a component of the object that the claim is given.
+        Expression whole =
+                code instanceof Expression.Call call && call.arguments().isEmpty()
+                        ? call.receiver().flatMap(syntax::initialValue).orElse(code)
+                        : code;
+        return member.isPresent()
                 && ClaimCallers.of(module).has(member.get().method().name())
                 && (body.place().claims()
-                        || passedToClaims(body.types().syntax()).contains(call.span()))
-                && body.types().of(call).map(types::isTicket).orElse(true)
-                && isFresh(new Mention(member.get(), call));
+                        || passedToClaims(syntax).contains(code.span())
+                        || passedToClaims(syntax).contains(whole.span()))
+                // SQL with a ticket in it stays SQL.
+                && Value.DeclaredText.textOf(value).stream()
+                        .flatMap(Expansion::strings)
+                        .noneMatch(text -> text.matches("(?s).*[\\s'].*"))
+                && body.types().of(code).map(types::isTicket).orElse(true)
+                && isFresh(new Mention(member.get(), code));
     }
 
     private boolean isFresh(Mention value) {

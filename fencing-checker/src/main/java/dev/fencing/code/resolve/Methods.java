@@ -233,6 +233,19 @@ public final class Methods {
         return callee(member.in(), member.method());
     }
 
+    /** Returns the {@code externalArbiter} of a claim method, or of the one that a method overrides. */
+    public Optional<String> externalArbiter(Member member) {
+        return Stream.concat(
+                        Stream.of(member), declared(member.in(), member.method()).flatMap(this::signature).stream())
+                .flatMap(each -> module
+                        .names(each.in().file())
+                        .ours(each.method().annotations(), "ClaimStatement")
+                        .map(claim -> module.string(claim, "externalArbiter", each.in()))
+                        .stream())
+                .filter(name -> !name.isBlank())
+                .findFirst();
+    }
+
     private Callee describe(Known in, Method method) {
         Names known = module.names(in.file());
         String within = in.type().qualifiedName();

@@ -25,8 +25,15 @@ import java.util.stream.Stream;
 /** Proves that a value is a random UUID which is made anew each time that it is used, as a ticket must be. */
 public final class FreshValues {
 
-    /** An expression whose value may be used twice, and the reason, worded to follow that expression. */
-    public record Repeated(Mention value, String why) {}
+    /**
+     * An expression whose value may be used twice, and the reason, worded to follow that expression. {@code isLost} is
+     * set if it was only not followed.
+     */
+    public record Repeated(Mention value, String why, boolean isLost) {
+        Repeated(Mention value, String why) {
+            this(value, why, false);
+        }
+    }
 
     private interface Judge {
         Optional<Repeated> of(Mention value);
@@ -142,8 +149,8 @@ public final class FreshValues {
         } else if (end.at() instanceof Expression.New made && !path.isEmpty()) {
             return all(
                     end, fields.values(path.get(0), member, made), each -> trace(each, path.subList(1, path.size())));
-        } else if (end.at() instanceof Expression.Concatenation text) {
-            return text.parts().stream()
+        } else if (!joined(types, end.at()).isEmpty()) {
+            return joined(types, end.at()).stream()
                             .anyMatch(
                                     part -> repeated(new Mention(member, part)).isEmpty())
                     ? Optional.empty()
@@ -156,6 +163,27 @@ public final class FreshValues {
         // The callers of a claim method may be in a later module. Any other method may be called by a framework.
         return ofParameter(
                 end, path.isEmpty() && module.methods().callee(member).claims(), each -> trace(each, path));
+    }
+
+    /** Returns the values that a string certainly contains in full. */
+    private static List<Expression> joined(BodyTypes types, Expression value) {
+        if (!(value instanceof Expression.Call call)
+                || !Names.isTextType(types.callees().receiverType(call))) {
+            return value instanceof Expression.Concatenation text ? text.parts() : List.of();
+        }
+        List<Expression> operands = Stream.concat(
+                        types.isStatic(call) ? Stream.empty() : call.receiver().stream(), call.arguments().stream())
+                .toList();
+        return switch (call.name()) {
+            case "concat" -> operands;
+            case "join" -> operands.subList(1, operands.size());
+            case "format", "formatted" ->
+                operands.get(0) instanceof Expression.Text format
+                                && format.text().text().matches("([^%]*+%[sd]){" + (operands.size() - 1) + "}[^%]*+")
+                        ? operands
+                        : List.of();
+            default -> List.of();
+        };
     }
 
     private Optional<Repeated> ofParameter(Mention name, boolean mayLackCallers, Judge judge) {
@@ -208,7 +236,9 @@ public final class FreshValues {
         return call.name().equals("randomUUID") && path.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Repeated(
-                        new Mention(member, call), isTime ? "is a time, which two claims can share" : UNPROVED));
+                        new Mention(member, call),
+                        isTime ? "is a time, which two claims can share" : UNPROVED,
+                        !isTime));
     }
 
     /** A supplier may be kept and shared, as long as each closure that it can be makes a new value in each call. */
@@ -253,7 +283,7 @@ public final class FreshValues {
     }
 
     private static Optional<Repeated> unproved(Mention value) {
-        return Optional.of(new Repeated(value, UNPROVED));
+        return Optional.of(new Repeated(value, UNPROVED, !(value.at() instanceof Expression.Text)));
     }
 
     private static Optional<Repeated> first(Stream<Optional<Repeated>> all) {

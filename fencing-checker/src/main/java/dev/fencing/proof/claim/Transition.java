@@ -191,6 +191,14 @@ final class Transition {
                 : Move.Role.OTHER;
     }
 
+    /** Whether the write leaves the job without a ticket and a lease, so that nobody holds it. */
+    private boolean clearsClaim() {
+        return table.hasTicket()
+                && Stream.of(table.epochColumn(), table.leaseColumn())
+                        .allMatch(column -> assigns(List.of(column))
+                                && change.to(column).allMatch(each -> RowChange.isCleared(each.value())));
+    }
+
     private boolean assigns(List<String> columns) {
         return columns.stream().flatMap(change::to).findAny().isPresent();
     }
@@ -238,7 +246,7 @@ final class Transition {
     private boolean mayRelease(RowState row) {
         boolean countsAsExpired = row.lease() == RowState.Lease.EXPIRED_FOR_CALLER
                 || (row.lease() == RowState.Lease.NULL
-                        && sweeps
+                        && (sweeps || clearsClaim())
                         && before.stream()
                                 .anyMatch(each -> each.lease() == RowState.Lease.EXPIRED
                                         && each.status().equals(row.status())));
@@ -248,7 +256,8 @@ final class Transition {
     /** Whether the write may assign the job to a worker, or start or extend its lease. */
     private boolean grants(boolean raises) {
         if (status != StatusValue.KEPT) {
-            return status != StatusValue.FREE;
+            return status != StatusValue.FREE
+                    && !(status == StatusValue.UNKNOWN && clearsClaim() && !setsHolder && always(this::mayRelease));
         }
         if (raises && countsDelivery()) {
             return true;

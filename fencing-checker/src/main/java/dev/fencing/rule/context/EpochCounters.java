@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
@@ -27,8 +28,10 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
     public static final EpochCounters DEFAULT = new EpochCounters(Set.of("job_epoch"), Map.of());
 
     /** Matches what follows the epoch column in a claim that takes the next value of a sequence. */
-    private static final Pattern NEXT_VALUE = Pattern.compile(
-            "(?i)\\s*+=\\s*+(?:nextval\\s*+\\(\\s*+'?+([\\w.]++)|next\\s++value\\s++for\\s++([\\w.]++)|([\\w.]+)\\.nextval)");
+    private static final String NEXT =
+            "(?i)(?:nextval\\s*+\\(\\s*+'?+([\\w.]++)|next\\s++value\\s++for\\s++([\\w.]++)|([\\w.]+)\\.nextval)";
+
+    private static final Pattern NEXT_VALUE = Pattern.compile("\\s*+=\\s*+" + NEXT);
 
     public EpochCounters {
         names = Set.copyOf(names);
@@ -77,6 +80,12 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
         Set<String> found = new HashSet<>();
         search(files, declarations, (column, next) -> found.add(sequence(next)));
         return found;
+    }
+
+    /** Returns the sequence from which some code takes a value. */
+    public static Optional<String> drawnIn(String code) {
+        Matcher next = Pattern.compile(NEXT).matcher(code);
+        return next.find() ? Optional.of(sequence(next)) : Optional.empty();
     }
 
     private static void search(

@@ -123,13 +123,8 @@ public final class ClaimMethodCheck {
             return;
         }
         Member claim = found.claim();
-        boolean isExternal = module.names(claim.in().file())
-                .ours(claim.method().annotations(), "ClaimStatement")
-                .filter(each ->
-                        !module.string(each, "externalArbiter", claim.in()).isBlank())
-                .isPresent();
         boolean mayClaim;
-        if (isExternal) {
+        if (module.methods().externalArbiter(claim).isPresent()) {
             // ClaimCalls judges the result of a method that overrides the claim itself.
             mayClaim = body.place().claims()
                     || found.results().stream()

@@ -10,6 +10,7 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.Deliveries;
+import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -132,10 +133,17 @@ final class ClaimlessAdvice {
         boolean mayBeOwnClaim = origins.stream()
                 .anyMatch(each -> each.at() instanceof Expression.Call call
                         && !graph.body(each.member()).targets(call).isEmpty());
+        // Declaring a clock, a constant or a message's position would only hide the mistake.
+        boolean mayBeToken = origins.stream().anyMatch(each -> each.at() instanceof Expression.Call)
+                && origins.stream()
+                        .noneMatch(each -> isPosition(each) || JavaTime.readsClock(Trees.methodOf(each.at())));
         return Optional.of("No claim is known in this job. "
                 + new JobAdvice(graph).takeLease(start, jobs.calledAs(start).orElseThrow() == JobCode.Kind.LISTENER)
                 + (mayBeOwnClaim
                         ? "\nIf your own SQL claims the job, declare its @ClaimTable and mark its method with @ClaimStatement instead."
+                        : "")
+                + (mayBeToken
+                        ? "\nTo keep your own lock, draw its token in a method with @ClaimStatement(externalArbiter = \"…\"); see 'explain own-lock'."
                         : ""));
     }
 

@@ -16,7 +16,9 @@ import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.FreshValues;
+import dev.fencing.code.types.ListedValues;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
@@ -45,6 +47,16 @@ import java.util.stream.Stream;
  */
 record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, FileFindings findings) {
 
+    /** What a statement binds as a new ticket, and its position among all values. Each is empty if it is unknown. */
+    private record Ticket(Optional<SqlUse.Bound> bound, Optional<Integer> position) {}
+
+    private record Why(String text, boolean isLost) {}
+
+    private static final String FIX =
+            "Call UUID.randomUUID() for each claim, and bind the result, or pass it as a parameter of its own.";
+    private static final String FIX_LOST =
+            "If it is a new UUID.randomUUID(), the check has lost sight of it there: bind it as an argument of its own. If you cannot, verify it, and give this method @UnfencedWriteAllowed. Replace any other ticket with such a UUID.";
+
     void check() {
         ProgramIndex module = body.module();
         if (!EpochTypes.of(module).hasTickets() || body.place().member().isEmpty()) {
@@ -57,7 +69,8 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         for (SqlUse use : uses) {
             tickets(use)
                     .forEach(ticket -> whyRepeated(member, ticket).ifPresent(why -> {
-                        Span at = ticket.map(SqlUse.Bound::at)
+                        Span at = ticket.bound()
+                                .map(SqlUse.Bound::at)
                                 .filter(each -> member.method().span().contains(each)
                                         || valueAt(body, each).isPresent())
                                 .orElse(use.at());
@@ -67,8 +80,8 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
                                         Rule.UnfencedClaim,
                                         at,
                                         "This claim may store a ticket that an earlier claim had, so its stale holder would pass: "
-                                                + why + ".",
-                                        "Call UUID.randomUUID() for each claim, and bind the result, or pass it as a parameter of its own."));
+                                                + why.text() + ".",
+                                        why.isLost() ? FIX_LOST : FIX));
                     }));
         }
     }
@@ -88,14 +101,17 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         }
     }
 
-    /** Returns what a statement binds as new tickets. An element is empty if that is unknown. */
-    private Stream<Optional<SqlUse.Bound>> tickets(SqlUse use) {
-        Map<String, Optional<SqlUse.Bound>> bound = new HashMap<>();
+    private Stream<Ticket> tickets(SqlUse use) {
+        Map<String, Ticket> bound = new HashMap<>();
         Placeholders placeholders =
                 declared.texts(use).findFirst().map(Placeholders::in).orElse(new Placeholders(0));
         WriteContext context = ClaimContext.of(body, use, WriteContext.NONE);
         WriteContext.Values recorded = (name, ordinal) -> {
-            bound.put(name + "#" + ordinal, use.bound(name, ordinal, placeholders));
+            Optional<SqlUse.Bound> own = use.bound(name, ordinal, placeholders);
+            boolean isPlaced = name.isEmpty()
+                    && ordinal < placeholders.beforeGaps()
+                    && use.bound(name, 0, placeholders).map(SqlUse.Bound::at).equals(own.map(SqlUse.Bound::at));
+            bound.put(name + "#" + ordinal, new Ticket(own, isPlaced ? Optional.of(ordinal) : Optional.empty()));
             Optional<BoundValue> value = context.values().boundTo(name, ordinal);
             return Optional.of(BoundValue.named(name + "#" + ordinal)
                     .with(value.flatMap(BoundValue::constant))
@@ -103,18 +119,19 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         };
         return steps.in(use, context.with(context.configuredTables(), recorded), ClaimStatements::claimsIn)
                 .flatMap(claim -> claim.tickets().stream())
-                .map(value -> bound.getOrDefault(value.identity(), Optional.empty()))
+                .map(value -> bound.getOrDefault(value.identity(), new Ticket(Optional.empty(), Optional.empty())))
                 .distinct()
                 // Outside a claim method, this is the insert of a new job from its object.
                 .filter(ticket -> body.place().claims()
-                        || ticket.map(SqlUse.Bound::source)
+                        || ticket.bound()
+                                .map(SqlUse.Bound::source)
                                 .filter(each -> each instanceof Provenance.Claim || each.isForeign())
                                 .isEmpty());
     }
 
-    private Optional<String> whyRepeated(Member member, Optional<SqlUse.Bound> ticket) {
+    private Optional<Why> whyRepeated(Member member, Ticket ticket) {
         FreshValues fresh = SharedTickets.freshValues(CallGraph.of(body.module()));
-        Optional<Span> at = ticket.map(SqlUse.Bound::at);
+        Optional<Span> at = ticket.bound().map(SqlUse.Bound::at);
         List<Parameter> parameters = member.method().parameters();
         for (int i = 0; i < parameters.size(); i++) {
             Parameter parameter = parameters.get(i);
@@ -124,8 +141,13 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
             }
         }
         return at.flatMap(span -> valueAt(body, span))
+                .map(value -> ticket.position()
+                        .flatMap(position ->
+                                new ListedValues(BodyTypes.in(body.module(), value.member())).at(value.at(), position))
+                        .map(element -> new Mention(value.member(), element))
+                        .orElse(value))
                 .map(value -> fresh.repeated(value).map(TicketCheck::describe))
-                .orElse(Optional.of("its value cannot be traced"));
+                .orElse(Optional.of(new Why("its value cannot be traced", true)));
     }
 
     /**
@@ -147,9 +169,11 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
                 .findFirst();
     }
 
-    private static String describe(FreshValues.Repeated repeated) {
+    private static Why describe(FreshValues.Repeated repeated) {
         Member member = repeated.value().member();
-        return member.in().file().written(repeated.value().at().span()) + " in "
-                + member.in().type().name() + "." + member.method().name() + " " + repeated.why();
+        return new Why(
+                member.in().file().written(repeated.value().at().span()) + " in "
+                        + member.in().type().name() + "." + member.method().name() + " " + repeated.why(),
+                repeated.isLost());
     }
 }

@@ -15,13 +15,17 @@ import dev.fencing.code.execution.JobThreadCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.EntityLocking;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.VersionedEntities;
+import dev.fencing.code.models.orm.PersistenceContextCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
@@ -86,8 +90,54 @@ final class LostUpdateCheck {
                 .anyMatch(each -> each.span().end() < site.at().span().start()
                         && orm.entities().of(body.type(each).name()).contains(entity));
         return !reloaded
+                && !isDetached(body, site.at(), entity)
                 && Stream.concat(thread.jobsAt(member, site.at()).stream(), workersAt(member, site.at()).stream())
                         .anyMatch(job -> Stream.of(job, member).noneMatch(this::isSerializable));
+    }
+
+    /** Whether a change, or each change in the method that it calls, follows a clear of the persistence context. */
+    private boolean isDetached(TypedBody body, Expression change, Entity entity) {
+        List<Member> helpers = change instanceof Expression.Call call ? body.targetsWithBody(call) : List.of();
+        return !mayMerge(body, entity)
+                && (followsClear(body, change)
+                        || (!helpers.isEmpty()
+                                && helpers.stream()
+                                        .map(orm.graph()::body)
+                                        .allMatch(helper -> !mayMerge(helper, entity)
+                                                && orm.changes().in(helper.member()).stream()
+                                                        .allMatch(each -> followsClear(helper, each.at())))));
+    }
+
+    private boolean mayMerge(TypedBody body, Entity entity) {
+        return Worklist.closure(
+                        List.of(body.member()),
+                        each -> Links.of(orm.graph()).from(each).stream().map(Links.Link::callee))
+                .stream()
+                .map(orm.graph()::body)
+                .anyMatch(in -> in.syntax().calls().stream()
+                        .filter(call -> in.operations(call).stream().anyMatch(Operation::isSink))
+                        .flatMap(call -> call.arguments().stream())
+                        .anyMatch(each ->
+                                orm.graph().mayBe(in.type(each).content().name(), entity.className())));
+    }
+
+    private static boolean followsClear(TypedBody body, Expression change) {
+        BodySyntax syntax = body.syntax();
+        Expression object = body.receiver(Trees.changedBy(change).orElse(change));
+        int loaded = syntax.isReassigned(object)
+                ? Integer.MAX_VALUE
+                : syntax.variable(object).map(each -> each.span().end()).orElse(Integer.MAX_VALUE);
+        return syntax.nodes(Statement.Block.class)
+                .filter(block -> block.span().contains(change.span()))
+                .flatMap(block -> block.statements().stream())
+                .flatMap(each -> each instanceof Statement.If test
+                        ? Trees.find(test.condition(), Expression.Call.class)
+                        : each instanceof Statement.Run || each instanceof Statement.Local
+                                ? Trees.find(each, Expression.Call.class)
+                                : Stream.empty())
+                .anyMatch(call -> loaded <= call.span().start()
+                        && call.span().end() < change.span().start()
+                        && PersistenceContextCalls.isEmptiedBy(body, call));
     }
 
     /** Returns the nearest methods that run some code under the claim of a claim table. */

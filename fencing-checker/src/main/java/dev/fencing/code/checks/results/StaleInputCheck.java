@@ -1,12 +1,15 @@
 package dev.fencing.code.checks.results;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.checks.file.AnnotationSql;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.mapping.VersionedEntities;
+import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.CallSite;
@@ -19,6 +22,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
@@ -53,6 +57,7 @@ public final class StaleInputCheck {
     private final Declarations declarations;
     private final MethodSummaries summaries;
     private final InputReads reads;
+    private final boolean hasOwnLock;
     private final Fixpoint<StaleCall, Boolean> storing = new Fixpoint<>(
             call -> Set.of(Budget.separately(() -> storesArgument(call)).orElse(false)));
 
@@ -61,16 +66,25 @@ public final class StaleInputCheck {
         this.declarations = declarations;
         this.summaries = summaries;
         this.reads = new InputReads(module, summaries);
+        this.hasOwnLock = EpochTypes.of(module).claimMethods().stream()
+                .anyMatch(each -> module.methods().externalArbiter(each).isPresent());
     }
 
     public void check(MethodState body) {
-        List<Span> leased = leased(body);
+        List<Span> all = leased(body);
         if (body.code().isEmpty()
-                || (leased.isEmpty() && MethodSummaries.callees(body).noneMatch(this::takesLease))) {
+                || (all.isEmpty() && MethodSummaries.callees(body).noneMatch(this::takesLease))) {
             return;
         }
         for (Expression read : body.callsInOrder()) {
-            if (!isInside(read, leased) && reads.isOne(body, read)) {
+            // A second token, as for a retry, makes what was read under the first one stale.
+            List<Span> later = leaseCalls(body)
+                    .filter(call -> drawsToken(body, call)
+                            && read.span().end() < call.span().end())
+                    .map(call -> new Span(call.span().end(), Integer.MAX_VALUE))
+                    .toList();
+            List<Span> leased = later.isEmpty() ? all : later;
+            if (!isInside(read, leased) && reads.isOne(body, read) && !drawsToken(body, read)) {
                 Taint taint = taint(body, Set.of(), Set.of(read.span()), leased);
                 Optional<String> versioned = Optional.of(
                                 body.types().type(read).content().name())
@@ -80,29 +94,52 @@ public final class StaleInputCheck {
         }
     }
 
-    private static void report(MethodState body, Expression read, Expression write) {
+    private void report(MethodState body, Expression read, Expression write) {
         if (body.problems().stream()
                 .noneMatch(each -> each.rule() == Rule.UnlockedRead && each.at().equals(write.span()))) {
             body.report(
                     Rule.UnlockedRead,
                     write.span(),
-                    "This stores a value that " + Trees.methodOf(read) + "() read before the lease was taken."
+                    "This stores a value that " + Trees.methodOf(read) + "() read before the "
+                            + (hasOwnLock ? "token was drawn." : "lease was taken.")
                             + " A worker that pauses in between gets the newest epoch and stores the old value.",
-                    "Read the value inside the job, after the lease is taken.");
+                    hasOwnLock
+                            ? "Keep this order: take the lock, draw one token, read, and write."
+                            : "Read the value inside the job, after the lease is taken.");
         }
     }
 
-    private static Stream<Expression.Call> leaseCalls(MethodState body) {
+    private Stream<Expression.Call> leaseCalls(MethodState body) {
         return body.calls().entrySet().stream()
-                .filter(each -> each.getValue().is(Operation.TakesLease.class))
                 .flatMap(each -> each.getKey() instanceof Expression.Call call
-                                && !call.arguments().isEmpty()
+                                && ((each.getValue().is(Operation.TakesLease.class)
+                                                && !call.arguments().isEmpty())
+                                        || drawsToken(body, call))
                         ? Stream.of(call)
                         : Stream.empty());
     }
 
+    /** Under a lock of the user's own, the token takes the place of the lease. A helper may hand it on. */
+    private boolean drawsToken(MethodState body, Expression code) {
+        if (!hasOwnLock
+                || !(code instanceof Expression.Call call)
+                || !ClaimCallers.of(module).has(call.name())) {
+            return false;
+        }
+        CallGraph graph = CallGraph.of(module);
+        return Worklist.closure(
+                        body.typed().targets(call),
+                        helper -> graph.results(helper)
+                                .flatMap(result -> graph.body(helper).syntax().chain(result.at()))
+                                .flatMap(each -> each instanceof Expression.Call inner
+                                        ? graph.body(helper).targets(inner).stream()
+                                        : Stream.empty()))
+                .stream()
+                .anyMatch(each -> module.methods().externalArbiter(each).isPresent());
+    }
+
     /** Returns the code that runs under a lease which this body takes: a callback, or else all that follows. */
-    private static List<Span> leased(MethodState body) {
+    private List<Span> leased(MethodState body) {
         return leaseCalls(body)
                 .map(call -> body.executions().contains(call.span())
                         ? call.arguments().get(call.arguments().size() - 1).span()
@@ -111,7 +148,10 @@ public final class StaleInputCheck {
     }
 
     private static boolean isInside(Expression expression, List<Span> leased) {
-        return leased.stream().anyMatch(code -> code.contains(expression.span()));
+        // A call runs after its arguments, one of which may draw the token.
+        return leased.stream()
+                .anyMatch(code -> code.start() < expression.span().end()
+                        && expression.span().end() <= code.end());
     }
 
     private boolean takesLease(Callee callee) {
@@ -122,7 +162,7 @@ public final class StaleInputCheck {
         boolean namesRuntime = module.type(callee.owner())
                 .filter(in -> module.mentions().contains(in.file(), "dev.fencing.runtime"))
                 .isPresent();
-        return namesRuntime
+        return (namesRuntime || (hasOwnLock && ClaimCallers.of(module).has(callee.name())))
                 && summaries.bodies(callee).stream()
                         .anyMatch(body -> !leased(body).isEmpty());
     }
@@ -132,7 +172,7 @@ public final class StaleInputCheck {
         Set<Span> clean = new HashSet<>();
         Set<String> identifiers = new HashSet<>();
         leaseCalls(body)
-                .map(call -> call.arguments().get(0))
+                .flatMap(call -> call.arguments().stream().limit(1))
                 .flatMap(name -> name instanceof Expression.Concatenation sum ? sum.parts().stream() : Stream.of(name))
                 .forEach(part -> identifiers.add(SourceText.compact(body.file(), part.span())));
         for (Expression each : body.callsInOrder()) {

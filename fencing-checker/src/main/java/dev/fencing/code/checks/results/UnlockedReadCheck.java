@@ -168,8 +168,9 @@ public final class UnlockedReadCheck {
         if (!loads.isEmpty()) {
             return loads;
         }
+        // Any string argument is recorded as possible SQL, even a key.
         return site.callee()
-                .filter(callee -> body.executedBy(call).isEmpty())
+                .filter(callee -> direct(body, call).isEmpty())
                 .map(callee -> Stream.concat(annotated(body, callee), ofCallees.get(callee).stream())
                         .toList())
                 .orElseGet(() -> direct(body, call));

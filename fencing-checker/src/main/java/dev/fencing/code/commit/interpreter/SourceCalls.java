@@ -1,5 +1,7 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.program.ClaimTypes;
@@ -20,6 +22,7 @@ import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
@@ -31,6 +34,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -151,11 +155,44 @@ record SourceCalls(Interpreter run) {
             return run.libraries.call(plain, state);
         }
         List<State.Result> results = new ArrayList<>();
-        targets.forEach(target -> results.addAll(claimed(plain, target, target(plain, target, state))));
+        // A decorator only seems to call itself. A second layer of it would add nothing to the first.
+        targets.stream()
+                .filter(target -> !(run.stack.active().contains(target)
+                        && targets.contains(frame.member())
+                        && isDecorator(frame.member())
+                        && isDecorator(target)))
+                .forEach(target -> results.addAll(claimed(plain, target, target(plain, target, state))));
         if (run.model.spring().wiring().hasUnlistedTarget(frame.body(), call)) {
             results.addAll(run.libraries.unknown(plain, state));
         }
         return results;
+    }
+
+    /**
+     * Whether a method passes its parameters on to another implementation, returns that result, and has no other use of
+     * the database.
+     */
+    private boolean isDecorator(Member method) {
+        TypedBody body = run.model.graph().body(method);
+        List<Expression.Call> calls = body.syntax().calls().stream()
+                .filter(call -> run.model.reachesDatabase(body, call))
+                .toList();
+        if (calls.size() != 1) {
+            return false;
+        }
+        Expression.Call next = calls.get(0);
+        return body.targets(next).contains(method)
+                && body.targetsWithBody(next).size() > 1
+                && body.field(body.receiver(next)).isPresent()
+                && IntStream.range(0, next.arguments().size())
+                        .allMatch(i -> run.model
+                                                .graph()
+                                                .parameter(new Mention(
+                                                        method, next.arguments().get(i)))
+                                        == i
+                                && !body.syntax().isReassigned(next.arguments().get(i)))
+                && body.syntax().results(method.method()).stream()
+                        .allMatch(result -> body.syntax().sources().ends(result).equals(List.of(next)));
     }
 
     /** Whether a call on a closure runs its code, rather than a method that it inherits. */
@@ -178,7 +215,10 @@ record SourceCalls(Interpreter run) {
         Frame frame = invocation.frame();
         State state = before;
         for (Member callee : run.model.indirectCallees(frame.body(), invocation.call())) {
-            if (run.goal.isReachedFrom(callee) || (state.isInTransaction() && run.model.has(callee, Effect.DATABASE))) {
+            // A listener that waits for the commit cannot release a lock before it.
+            boolean mayDisturb = run.model.has(callee, Effect.DATABASE)
+                    && !FrameworkCalls.of(run.model.graph()).runsAfterTransaction(callee);
+            if (run.goal.isReachedFrom(callee) || (state.isInTransaction() && mayDisturb)) {
                 List<Tracked> given =
                         Collections.nCopies(callee.method().parameters().size(), Tracked.from(invocation.operands()));
                 state = run.detached.interpret(frame, invocation.span(), state, false, (inner, start) -> {
