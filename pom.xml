@@ -84,6 +84,8 @@
         <javac.fencing/>
         <!-- The profiles "lint" and "release" build the Javadoc. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
+        <!-- That of the checker and the Maven plugin is built only by "release" and ".ci/run" for a release. -->
+        <internal.javadoc.skip>true</internal.javadoc.skip>
 
         <!-- Tests with these tags run only in a profile; see CONTRIBUTING.md. -->
         <test.optional>servers,gradle,kotlin,${test.outside-ci}</test.optional>
@@ -704,6 +706,7 @@
                 <altDeploymentRepository>staged::file:${release.folder}</altDeploymentRepository>
                 <maven.install.skip>true</maven.install.skip>
                 <maven.javadoc.skip>false</maven.javadoc.skip>
+                <internal.javadoc.skip>false</internal.javadoc.skip>
                 <release.unstaged>false</release.unstaged>
             </properties>
         </profile>

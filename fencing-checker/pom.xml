@@ -205,6 +205,7 @@
             <plugin>
                 <artifactId>maven-javadoc-plugin</artifactId>
                 <configuration>
+                    <skip>${internal.javadoc.skip}</skip>
                     <!-- The entry points of the supported API and their main types. -->
                     <sourceFileIncludes>
                         <include>dev/fencing/rule/*.java</include>

@@ -62,7 +62,7 @@
                     <scriptVariables>
                         <version>${project.version}</version>
                         <repository>${project.build.directory}/local-repo</repository>
-                        <javadoc>false</javadoc>
+                        <javadoc>none</javadoc>
                     </scriptVariables>
                     <goals>
                         <goal>compiler:compile</goal>
@@ -124,11 +124,9 @@
                             <extraArtifacts combine.children="append">
                                 <extraArtifact>dev.fencing:fencing-annotations:${project.version}:jar:javadoc</extraArtifact>
                                 <extraArtifact>dev.fencing:fencing-runtime-core:${project.version}:jar:javadoc</extraArtifact>
-                                <extraArtifact>dev.fencing:fencing-checker:${project.version}:jar:javadoc</extraArtifact>
-                                <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:javadoc</extraArtifact>
                             </extraArtifacts>
                             <scriptVariables>
-                                <javadoc>true</javadoc>
+                                <javadoc>annotations runtime-core</javadoc>
                             </scriptVariables>
                         </configuration>
                         <executions>
@@ -244,7 +242,7 @@
                                     <settingsFile>src/it/staged-settings.xml</settingsFile>
                                     <scriptVariables>
                                         <repository>${release.folder}</repository>
-                                        <javadoc>true</javadoc>
+                                        <javadoc>annotations runtime-core checker maven-plugin</javadoc>
                                     </scriptVariables>
                                     <preBuildHookScript>staged</preBuildHookScript>
                                     <skipInvocation>${release.unstaged}</skipInvocation>

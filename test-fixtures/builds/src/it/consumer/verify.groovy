@@ -66,7 +66,7 @@ def documented = [
 ]
 documented.each { name, type ->
     assert entries(artifact(name, '-sources.jar')).contains('dev/fencing/' + type + '.java')
-    if (javadoc.toBoolean()) {
+    if (name in javadoc.tokenize()) {
         assert entries(artifact(name, '-javadoc.jar')).contains('dev/fencing/' + type + '.html')
         assert entries(artifact(name, '-javadoc.jar')).every { !it.contains('/internal/') }
     }

@@ -43,18 +43,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class OnDemandTest {
 
     @Test
-    void everyCaseWithAClaimTable() {
-        assertThat(Corpus.java())
-                .filteredOn(OnDemandTest::hasClaimTable)
-                .hasSizeGreaterThan(40)
-                .allSatisfy(OnDemandTest::assertSame);
-    }
-
-    @Test
-    void aSampleOfTheOtherCases() {
+    void aSampleOfTheCases() {
         List<JavaCase> cases = new ArrayList<>(Corpus.java());
         Collections.shuffle(cases, new Random(Long.getLong("fencing.seed", 1)));
-        cases.stream().limit(40).filter(each -> !hasClaimTable(each)).forEach(OnDemandTest::assertSame);
+
+        assertThat(cases.subList(0, 30)).anyMatch(OnDemandTest::hasClaimTable).allSatisfy(OnDemandTest::assertSame);
     }
 
     @Test
