@@ -40,6 +40,7 @@ public final class HelpPage {
             "maintainers/runtime-design",
             "maintainers/soundness",
             "maven",
+            "older-upgrades",
             "operations",
             "own-lock",
             "paths",
