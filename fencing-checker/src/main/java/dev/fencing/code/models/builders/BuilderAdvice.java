@@ -63,16 +63,19 @@ public final class BuilderAdvice {
         String name = table.name().name();
         String constant = name.toUpperCase(Locale.ROOT);
 
-        String column = statement.contains(name + ".") || written.contains(constant)
+        boolean isUpsert = statement.contains(" DO UPDATE SET ");
+        boolean isGenerated = written.contains(constant) || (!isUpsert && statement.contains(name + "."));
+        // Once an upsert has a condition, a field without its table is ambiguous, on PostgreSQL and on MySQL.
+        String quoted = "\"" + table.epochColumn() + "\"";
+        String column = isGenerated
                 ? constant + "." + table.epochColumn().toUpperCase(Locale.ROOT)
-                : field() + "(\"" + table.epochColumn() + "\", "
+                : field() + "(" + (isUpsert ? "DSL.name(\"" + name + "\", " + quoted + ")" : quoted) + ", "
                         + Language.of(file.path()).classArgument("Long") + ")";
         String compares = column + (isStrict() ? ".lt(" : ".le(") + token + ")";
-        if (statement.contains(" DO UPDATE SET ")) {
-            // PostgreSQL needs the table's name in the condition, and allows none in an assignment.
-            String ofTable = compares.replace("(\"", "(\"" + name + ".");
-            return "Use .set(" + column + ", " + token + ") for the new row, and again last in the update. Then add "
-                    + (isRestricted(statement) ? ".and(" : ".where(") + ofTable + ").";
+        if (isUpsert) {
+            return "Use .set(" + column + ", " + token + ") in the new row and last in the update. Add "
+                    + (isRestricted(statement) ? ".and(" : ".where(") + compares + ")."
+                    + (isGenerated ? "" : " Qualify each field likewise.");
         } else if (statement.startsWith("INSERT")) {
             return "Add .set(" + column + ", " + token + "), or " + column + " to its columns and " + token
                     + " to each row of its values.";
