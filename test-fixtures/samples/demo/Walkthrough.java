@@ -27,8 +27,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
 
 /** The last part of the demo, which compiles this class together with the Spring sample. */
+@EnableTransactionManagement
 @EnableJpaRepositories
 @ImportAutoConfiguration(FencingAutoConfiguration.class)
 public class Walkthrough {
