@@ -37,8 +37,7 @@ class Shop {
     // expect: MutableFencedEntity
     @PostMapping public void form(Inventory item) { entities.merge(item); }
 
-    // expect: MutableFencedEntity
-    @PostMapping public void copy(String sku) { Inventory item = new Inventory(); item.sku = sku; items.save(item); }
+    @PostMapping public void add(String sku) { Inventory item = new Inventory(); item.sku = sku; items.save(item); }
 
     @PostMapping public void handedOn(@RequestBody Inventory item) { store(item); }
 

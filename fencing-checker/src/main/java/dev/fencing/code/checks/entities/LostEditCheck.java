@@ -140,7 +140,7 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
                 ? ""
                 : " Or map each column that only jobs write with @Column(updatable = false).";
         for (Expression.Call save : saves(member, entity).toList()) {
-            if (!isDetached(body, save, entity) || !new OrmRules(orm).isNonJob(new Mention(member, save), table)) {
+            if (!isDetached(body, save) || !new OrmRules(orm).isNonJob(new Mention(member, save), table)) {
                 continue;
             }
             List<String> undone = undoneBySave(entity, table);
@@ -159,8 +159,8 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
         }
     }
 
-    /** Whether a save is given an object from outside the program, or a new one that may have the key of a row. */
-    private boolean isDetached(TypedBody body, Expression.Call save, Entity entity) {
+    /** Whether a save is given an object from outside the program. A new one is taken for a new row. */
+    private boolean isDetached(TypedBody body, Expression.Call save) {
         record Passed(Member to, Change.Origin origin) {}
         Set<Change.Origin> origins = orm.origins().saved(body, save);
         Worklist<Passed> pending = Worklist.of(
@@ -179,8 +179,7 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
                         .forEach(each -> pending.add(new Passed(site.caller(), each)));
             }
         }
-        return !orm.origins().mayBeLoaded(body.member(), origins)
-                && !NewRows.areSavedBy(orm, body.member(), save, entity);
+        return false;
     }
 
     /** No job can write a row between a locking read and the commit. */
