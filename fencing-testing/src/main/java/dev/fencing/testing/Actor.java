@@ -34,6 +34,7 @@ final class Actor implements Executor {
     final List<Step> invisible = new ArrayList<>();
 
     int callsInFlight;
+    boolean hasReadSequence;
 
     @Nullable
     Throwable failure;

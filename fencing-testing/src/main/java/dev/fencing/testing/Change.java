@@ -36,6 +36,10 @@ record Change(Table table, String key, Optional<Map<String, String>> before, Opt
                 .toList();
     }
 
+    Stream<String> newNumbers() {
+        return columns().stream().map(after.orElse(Map.of())::get).filter(each -> each != null && each.matches("\\d+"));
+    }
+
     String describe(boolean isOfJob) {
         String row = table.name() + (isOfJob || key.matches("\\d{1,9}") ? " " + key : "");
         if (after.isEmpty()) {

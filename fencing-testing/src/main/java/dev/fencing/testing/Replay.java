@@ -96,6 +96,7 @@ final class Replay {
         journal.compareAllTables();
         Actor a = round.add("A", scenario.worker(), any -> false);
         round.run(a);
+        noteSequence(a);
         for (String table : path.tables()) {
             if (!tablesOf(a.commits).contains(table)) {
                 throw new Inconclusive(
@@ -308,6 +309,21 @@ final class Replay {
                         "has the same " + column + " as A; if only another instance can take over, add successor(…)");
             }
         });
+    }
+
+    /** An epoch that the claim has not stored comes from elsewhere. A sequence that only gives keys needs no note. */
+    private void noteSequence(Actor a) {
+        List<String> claimed = claimOf(a).stream()
+                .flatMap(this::withLease)
+                .flatMap(Change::newNumbers)
+                .toList();
+        List<String> stored = Actor.changesOf(a.commits).stream()
+                .filter(each -> scenario.hasEpochPredicate(each.table()))
+                .flatMap(Change::newNumbers)
+                .toList();
+        if (a.hasReadSequence && !stored.isEmpty() && stored.stream().noneMatch(claimed::contains)) {
+            notCovered.add("a pause before the epoch is drawn from a sequence. Draw it before you read any input.");
+        }
     }
 
     private void noteInvisible(Actor actor) {

@@ -247,6 +247,7 @@ final class Round implements AutoCloseable {
         boolean isOfKeys = step.isStatement()
                 ? step.fetchesKeys()
                 : !session.open.isEmpty() && session.open.stream().allMatch(Step::fetchesKeys);
+        actor.hasReadSequence |= isOfKeys && step.sender() == Step.Sender.APPLICATION;
         if (step.kind() != Step.Kind.END && !isOfKeys && step.sender() == Step.Sender.APPLICATION) {
             actor.reach(session, step);
         }
