@@ -33,6 +33,8 @@ final class Actor implements Executor {
     /** Its committed writes that have reported rows, and yet have changed no value. */
     final List<Step> invisible = new ArrayList<>();
 
+    final List<Step> ignoredWrites = new ArrayList<>();
+    final List<Throwable> allFailures = new ArrayList<>();
     int callsInFlight;
     boolean hasReadSequence;
 
@@ -155,6 +157,7 @@ final class Actor implements Executor {
         }
         synchronized (round) {
             failure = failure == null ? thrown : failure;
+            Optional.ofNullable(thrown).ifPresent(allFailures::add);
             threads.remove(Thread.currentThread());
             round.notifyAll();
         }

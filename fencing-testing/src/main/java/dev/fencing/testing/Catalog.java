@@ -24,11 +24,16 @@ final class Catalog {
     private final List<Table> tables;
     private final List<String> otherSchemas = new ArrayList<>();
     private final List<Table> otherTables = new ArrayList<>();
+    private final Map<String, String> wholeTables = new LinkedHashMap<>();
     private boolean hasStoredCode;
 
     Catalog(Database database) throws SQLException {
         this.database = database;
         this.connection = database.connection();
+        if (database.dialect() == Dialect.POSTGRESQL) {
+            database.query(Dialect.PARTITIONS, row -> Map.entry(row.getString(1), row.getString(2)))
+                    .forEach(each -> wholeTables.put(each.getKey(), each.getValue()));
+        }
         this.tables = tablesIn(connection.getCatalog());
         if (database.dialect() == Dialect.MYSQL) {
             otherSchemas.addAll(database.texts(
@@ -40,6 +45,11 @@ final class Catalog {
 
     List<Table> tables() {
         return tables;
+    }
+
+    /** Returns the quoted name of the table that has these rows, which differs only for a partition. */
+    String whole(String table) {
+        return wholeTables.getOrDefault(table, table);
     }
 
     /** Whether a statement can write a table that it does not name, other than by a foreign key. */
@@ -127,7 +137,7 @@ final class Catalog {
                 String sql = quoted(schemaOf(columns, "FKTABLE")) + "." + quoted(from);
                 Table.Reference reference = references.computeIfAbsent(
                         sql + columns.getString("FK_NAME"),
-                        key -> new Table.Reference(from, sql, new ArrayList<>(), new ArrayList<>()));
+                        key -> new Table.Reference(from, whole(sql), new ArrayList<>(), new ArrayList<>()));
                 reference.columns().add(quoted(columns.getString("FKCOLUMN_NAME")));
                 reference.targets().add(columns.getString("PKCOLUMN_NAME"));
             }

@@ -31,6 +31,9 @@ final class Cleanup {
     private final boolean restores;
     private final Map<Table, String> refusals = new HashMap<>();
 
+    /** Skipping triggers skips foreign keys too. This maps each query for orphans to its earlier result. */
+    private final Map<String, List<String>> orphans = new HashMap<>();
+
     private Cleanup(Observer observer, boolean restores) {
         this.observer = observer;
         this.database = observer.database();
@@ -84,9 +87,17 @@ final class Cleanup {
                                     + table.name());
                 }
             }
+            for (Map.Entry<String, List<String>> each : orphans.entrySet()) {
+                if (!each.getValue().containsAll(database.texts(each.getKey()))) {
+                    return Optional.of("that would break a foreign key to or from a table that is not restored");
+                }
+            }
             connection.commit();
             observer.seen().replaceAll((table, old) -> in(after, table));
-            return missing(after, isWanted).stream().findFirst().map(this::whyMissing);
+            return missing(after, isWanted).stream()
+                    .map(this::whyMissing)
+                    .distinct()
+                    .reduce((a, b) -> a + ", and " + b);
         } catch (SQLException e) {
             return Optional.of("the database has refused the transaction with SQLSTATE " + e.getSQLState());
         } finally {
@@ -105,13 +116,19 @@ final class Cleanup {
         int stalled = 0;
         while (!missing.isEmpty() && stalled < PASSES_WITHOUT_PROGRESS) {
             refusals.clear();
+            boolean isStuck = restores && stalled > 0;
             for (Change change : missing) {
-                if (change.isUpdate() && stalled > 0 && database.dialect() == Dialect.POSTGRESQL) {
-                    storeWithoutTriggers(change);
-                } else if (change.after().isPresent()) {
+                if (isStuck && change.after().isEmpty()) {
+                    detach(change.table(), change.before().orElseThrow());
+                }
+                boolean skipsTriggers = isStuck && skipTriggers(change.table());
+                if (change.after().isPresent()) {
                     store(change, change.after().get());
                 } else {
-                    delete(change.table(), change.before().orElseThrow(), restores && stalled > 0);
+                    delete(change.table(), change.before().orElseThrow());
+                }
+                if (skipsTriggers) {
+                    database.execute("SET LOCAL session_replication_role = origin");
                 }
             }
             now = read();
@@ -132,13 +149,28 @@ final class Cleanup {
                 .toList();
     }
 
-    /** A trigger may keep a time, or refuse the old epoch. The usual owner of a test's database may skip triggers. */
-    private void storeWithoutTriggers(Change change) throws SQLException {
-        String setRole =
-                "SELECT set_config('session_replication_role', ?, true) WHERE current_setting('is_superuser') = 'on'";
-        database.update(setRole, "replica");
-        store(change, change.after().orElseThrow());
-        database.update(setRole, "origin");
+    /** A trigger may keep a time, or refuse a delete. The usual owner of a test's database may skip triggers. */
+    private boolean skipTriggers(Table table) throws SQLException {
+        if (database.dialect() != Dialect.POSTGRESQL
+                || database.texts("SHOW is_superuser").contains("off")) {
+            return false;
+        }
+        for (Table parent : observer.catalog().tables()) {
+            String whole = observer.catalog().whole(parent.sql());
+            for (Table.Reference each : parent.references()) {
+                String targets = each.targets().stream()
+                        .map(name -> parent.column(name).sql())
+                        .collect(Collectors.joining(", p."));
+                String query =
+                        "SELECT DISTINCT (c.%1$s) FROM %2$s c WHERE (c.%1$s) IS NOT NULL AND NOT EXISTS (SELECT FROM %3$s p WHERE (p.%4$s) = (c.%1$s))"
+                                .formatted(String.join(", c.", each.columns()), each.table(), whole, targets);
+                if (List.of(whole, each.table()).contains(table.sql()) && !orphans.containsKey(query)) {
+                    orphans.put(query, database.texts(query));
+                }
+            }
+        }
+        database.execute("SET LOCAL session_replication_role = replica");
+        return true;
     }
 
     private void store(Change change, Map<String, String> row) throws SQLException {
@@ -165,16 +197,19 @@ final class Cleanup {
     }
 
     /** If no order works, the rows that refer to this one are in a cycle with it, or in an ignored table. */
-    private void delete(Table table, Map<String, String> row, boolean detaches) throws SQLException {
-        for (Table.Reference reference : detaches ? table.references() : List.<Table.Reference>of()) {
+    private void detach(Table table, Map<String, String> row) throws SQLException {
+        for (Table.Reference reference : table.references()) {
             List<@Nullable Object> targets = new ArrayList<>();
             reference.targets().forEach(each -> targets.add(table.column(each).parameter(row.get(each))));
-            String start = has(observer.seen(), reference)
+            String start = has(observer.seen(), reference.table())
                     ? "UPDATE " + reference.table() + " SET " + String.join(" = NULL, ", reference.columns())
                             + " = NULL"
                     : "DELETE FROM " + reference.table();
             attempt(table, start + " WHERE " + String.join(" = ? AND ", reference.columns()) + " = ?", targets);
         }
+    }
+
+    private void delete(Table table, Map<String, String> row) throws SQLException {
         List<@Nullable Object> key = new ArrayList<>();
         attempt(table, "DELETE FROM " + table.sql() + database.where(table, row, key), key);
     }
@@ -221,9 +256,16 @@ final class Cleanup {
     private String whyMissing(Change change) {
         Table table = change.table();
         String state = refusals.get(table);
-        if (state == null) {
-            return "a trigger of " + table.name() + " keeps other values in " + String.join(", ", change.columns());
-        } else if (change.after().isEmpty() && state.startsWith("23")) {
+        boolean isDelete = change.after().isEmpty();
+        String remedy = isDelete ? "" : " (let enqueue(…) insert the rows that the worker changes)";
+        if (state == null && change.isUpdate()) {
+            return "a trigger of " + table.name() + " keeps other values in " + String.join(", ", change.columns())
+                    + remedy;
+        } else if (state == null) {
+            return "a trigger, rule or policy of " + table.name() + " skips or alters an insert or delete" + remedy;
+        } else if (state.matches("42501|42000|90096")) {
+            return "the database user lacks a privilege on " + table.name();
+        } else if (isDelete && state.startsWith("23") && !table.references().isEmpty()) {
             return "a foreign key of "
                     + table.references().stream()
                             .map(Table.Reference::from)
@@ -231,7 +273,8 @@ final class Cleanup {
                             .collect(Collectors.joining(" or "))
                     + " refers to the new row of " + table.name();
         }
-        return "a guard, trigger, constraint or column type of " + table.name() + " refuses it with SQLSTATE " + state;
+        return (isDelete ? "a trigger of " : "a guard, trigger, constraint or column type of ") + table.name()
+                + " refuses it with SQLSTATE " + state + remedy;
     }
 
     /** A count shows a cascade into a table that is too large to read, or in another schema of MySQL. */
@@ -240,9 +283,10 @@ final class Cleanup {
         if (!restores && observer.jobs().references().isEmpty()) {
             return counts;
         }
-        for (Table table : observer.original().keySet()) {
+        for (Table table : observer.catalog().tables()) {
             for (Table.Reference each : table.references()) {
-                if (!has(observer.original(), each)) {
+                if (has(observer.original(), observer.catalog().whole(table.sql()))
+                        && !has(observer.original(), each.table())) {
                     counts.put(
                             each,
                             database.texts("SELECT count(*) FROM " + each.table() + " WHERE "
@@ -261,8 +305,8 @@ final class Cleanup {
         return all;
     }
 
-    private static boolean has(Map<Table, Rows> tables, Table.Reference reference) {
-        return tables.keySet().stream().anyMatch(each -> each.sql().equals(reference.table()));
+    private static boolean has(Map<Table, Rows> tables, String sql) {
+        return tables.keySet().stream().anyMatch(each -> each.sql().equals(sql));
     }
 
     private static Rows in(Map<Table, Rows> tables, Table table) {

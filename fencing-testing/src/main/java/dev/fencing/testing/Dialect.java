@@ -27,9 +27,15 @@ enum Dialect {
 
     /** Lists the tables that an application has locked against readers on PostgreSQL. */
     static final String LOCKED_TABLES =
-            "SELECT n.nspname || '.' || c.relname FROM pg_locks l JOIN pg_class c ON c.oid = l.relation"
+            "SELECT n.nspname || '.' || c.relname FROM pg_locks l JOIN pg_class c ON c.oid = coalesce(pg_partition_root(l.relation), l.relation)"
                     + " JOIN pg_namespace n ON n.oid = c.relnamespace JOIN pg_stat_activity a ON a.pid = l.pid"
                     + " WHERE l.mode = 'AccessExclusiveLock' AND l.locktype = 'relation' AND a.datname = current_database() AND a.backend_type = 'client backend'";
+
+    /** Lists the quoted name of each partition on PostgreSQL, and that of its whole table. */
+    static final String PARTITIONS = """
+            WITH names AS (SELECT c.oid, relispartition, format('"%s"."%s"', replace(nspname, '"', '""'), replace(relname, '"', '""')) AS quoted
+                             FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace)
+            SELECT p.quoted, w.quoted FROM names p JOIN names w ON w.oid = pg_partition_root(p.oid) WHERE p.relispartition""";
 
     final String lockAtOnce;
 
@@ -88,6 +94,12 @@ enum Dialect {
     /** Lets an insert set an identity column. */
     String withOwnKeys() {
         return this == MYSQL ? "" : " OVERRIDING SYSTEM VALUE";
+    }
+
+    String hash(String values) {
+        return this == POSTGRESQL
+                ? "hashtext(CAST(ROW(" + values + ") AS text))"
+                : (this == H2 ? "ORA_HASH" : "CRC32") + "(CONCAT_WS(',', 'row', " + values + "))";
     }
 
     String firstRows(int count) {

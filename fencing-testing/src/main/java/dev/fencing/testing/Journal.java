@@ -89,7 +89,7 @@ final class Journal {
         for (Change change : changes) {
             boolean isNewJob =
                     change.table().equals(observer.jobs()) && change.before().isEmpty();
-            if ((isNewJob || scenario.undoes()) && !observer.mayComeFrom(steps, change)) {
+            if ((isNewJob || scenario.undoes()) && !observer.mayComeFrom(steps, change, changes)) {
                 noteUnwatched(change);
             } else if (isNewJob) {
                 (asEnqueued.isEmpty() ? enqueued : followUps).add(change.key());
@@ -104,9 +104,15 @@ final class Journal {
         if (!comparesAll || target.filter(scenario::ignores).isPresent()) {
             return false;
         }
+        String whole = observer.catalog().whole(target.map(Table::sql).orElse(""));
         return changes.stream()
                 .noneMatch(each -> target.isEmpty()
+                        || each.table().sql().equals(whole)
                         || each.table().simpleName().equals(target.get().simpleName()));
+    }
+
+    boolean writesIgnored(Step write) {
+        return observer.catalog().tables().stream().filter(scenario::ignores).anyMatch(write::writes);
     }
 
     /** Looks while no statement of the round runs. */
@@ -145,10 +151,8 @@ final class Journal {
                 return obstacle;
             }
             expectNoChange();
-            note(
-                    new Inconclusive(
-                            "The changes of a replay cannot be undone, because " + obstacle.get()
-                                    + ". Let enqueue(…) insert the rows that the worker changes. Otherwise, remove undoing(), and reset the tables in enqueue(…)."));
+            note(new Inconclusive("The changes of a replay cannot be undone, because " + obstacle.get()
+                    + ". You can remove undoing(), and reset the tables in enqueue(…)."));
         }
         if (!hasOtherWriter) {
             enqueued.addAll(followUps);

@@ -29,6 +29,7 @@ final class Observer implements AutoCloseable {
     private final String address;
     private final Map<Table, Rows> original = new LinkedHashMap<>();
     private final Map<Table, Rows> seen = new LinkedHashMap<>();
+    private final Map<Table, List<String>> checksums = new LinkedHashMap<>();
 
     private Observer(Database database, Catalog catalog, Scenario scenario, Table jobs) throws SQLException {
         this.database = database;
@@ -90,6 +91,19 @@ final class Observer implements AutoCloseable {
         return database;
     }
 
+    Catalog catalog() {
+        return catalog;
+    }
+
+    /** Names the ignored or the compared tables that are not as they were before the test, whatever their size. */
+    String changedTables(boolean areIgnored) {
+        return checksums.keySet().stream()
+                .filter(each -> scenario.ignores(each) == areIgnored)
+                .filter(each -> !checksumOf(each).equals(checksums.get(each)))
+                .map(Table::name)
+                .collect(Collectors.joining(", "));
+    }
+
     /** Returns the rows from before the test. It has the ignored tables too, unless they cannot be read. */
     Map<Table, Rows> original() {
         return original;
@@ -124,10 +138,15 @@ final class Observer implements AutoCloseable {
     }
 
     /** Another connection can commit while these statements run. Returns false if only that explains a change. */
-    boolean mayComeFrom(List<Step> steps, Change change) {
+    boolean mayComeFrom(List<Step> steps, Change change, List<Change> all) {
+        // An update of a key looks like a delete and an insert.
+        boolean mayBeNewKey = !change.table().equals(jobs)
+                && steps.stream().anyMatch(each -> !each.isSelect() && Step.indexOf("UPDATE", each.sql()) >= 0)
+                && all.stream()
+                        .anyMatch(each -> each.after().isEmpty() && each.table().equals(change.table()));
         if (catalog.hasStoredCode()) {
             return true;
-        } else if (change.before().isEmpty() && !change.table().key().isEmpty()) {
+        } else if (change.before().isEmpty() && !change.table().key().isEmpty() && !mayBeNewKey) {
             return steps.stream().anyMatch(each -> each.names(change.table()) && each.mayInsert());
         }
         boolean mayCascade = catalog.tables().stream()
@@ -175,7 +194,8 @@ final class Observer implements AutoCloseable {
         }
         if (all.size() > MAX_ROWS) {
             throw new SQLException(table.name() + " has more than " + MAX_ROWS
-                    + " rows, which is too many to compare. Use less data, or add ignoring(\"" + table.name() + "\").");
+                    + " rows, which is too many to compare. Use less data. Only if the worker does not write it, add ignoring(\""
+                    + table.name() + "\"), because an ignored table is neither checked nor restored.");
         }
         Map<String, Map<String, String>> rows = new LinkedHashMap<>();
         Map<String, Integer> duplicates = new HashMap<>();
@@ -213,6 +233,11 @@ final class Observer implements AutoCloseable {
 
     private void readTablesFrom(int first) throws SQLException {
         for (Table table : catalog.tables().subList(first, catalog.tables().size())) {
+            // A partition is read through its whole table.
+            if (!table.equals(jobs) && !catalog.whole(table.sql()).equals(table.sql())) {
+                continue;
+            }
+            checksums.put(table, checksumOf(table));
             try {
                 Rows rows = rowsOf(table);
                 original.put(table, rows);
@@ -224,6 +249,17 @@ final class Observer implements AutoCloseable {
                     throw unreadable;
                 }
             }
+        }
+    }
+
+    private List<String> checksumOf(Table table) {
+        String values = table.columns().stream()
+                .map(each -> each.name().equals("next_val") ? "0" : each.asText())
+                .collect(Collectors.joining(", "));
+        try {
+            return database.texts("SELECT SUM(" + database.dialect().hash(values) + ") FROM " + table.sql());
+        } catch (SQLException unreadable) {
+            return List.of();
         }
     }
 

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
  * @param statesOfB how many of its commits, from the claim on, change the job or a table with the epoch predicate
  * @param ofJob the job as it was enqueued, and as it has ended
  */
-record Path(List<Step> steps, List<Actor.Commit> commits, int claim, int statesOfB, Change ofJob) {
+record Path(
+        List<Step> steps, List<Actor.Commit> commits, int claim, int statesOfB, Change ofJob, List<Throwable> thrown) {
 
     /** Whether it has claimed the job, and has not made its last change to it. */
     boolean mayHoldJob(int point) {
@@ -40,7 +41,7 @@ record Path(List<Step> steps, List<Actor.Commit> commits, int claim, int statesO
     }
 
     /** Lets the reader see whether this is the path that the test was meant to take. */
-    String describe() {
+    String describe(boolean ignoresTables) {
         Map<String, Set<String>> tables = new TreeMap<>();
         for (Change change : Actor.changesOf(commits)) {
             if (!ofJob.isOfSameRow(change)) {
@@ -51,8 +52,18 @@ record Path(List<Step> steps, List<Actor.Commit> commits, int claim, int statesO
         String changed = tables.entrySet().stream()
                 .map(each -> each.getKey() + " (" + String.join(", ", each.getValue()) + ")")
                 .collect(Collectors.joining(", "));
-        return "\n  The undisturbed worker changed " + (tables.isEmpty() ? "nothing but its job" : changed)
+        String onlyJob = ignoresTables ? "its job, and no other table that is compared" : "nothing but its job";
+        return "\n  The undisturbed worker changed " + (tables.isEmpty() ? onlyJob : changed)
                 + ".\n  Its job ended with these changes: " + (ofJob.columns().isEmpty() ? "none" : ofJob.values(true))
-                + ".";
+                + "." + thrown.stream().map(Path::failureLine).distinct().collect(Collectors.joining());
+    }
+
+    /** Leaves out the exception's message, which may quote a row. */
+    private static String failureLine(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return "\n  It threw " + failure.getClass().getName()
+                + (cause == null ? "" : ", caused by " + cause.getClass().getName())
+                + ", so this is its failure path.\n    "
+                + String.join("\n    ", Step.framesOf(failure.getStackTrace()));
     }
 }

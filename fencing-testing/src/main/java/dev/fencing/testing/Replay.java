@@ -2,6 +2,7 @@ package dev.fencing.testing;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,10 +39,12 @@ final class Replay {
     private final Journal journal;
     private final Story story;
     private final Set<String> notCovered;
+    private final LateWrites late;
     private Optional<Actor> successor = Optional.empty();
     private Map<String, String> asExpired = Map.of();
 
-    Replay(Round round, Scenario scenario, Table jobs, Lease lease, Set<String> notCovered) {
+    Replay(Round round, Scenario scenario, Table jobs, Lease lease, Set<String> notCovered, LateWrites late) {
+        this.late = late;
         this.journal = round.journal();
         this.story = new Story(jobs);
         this.notCovered = notCovered;
@@ -88,7 +91,8 @@ final class Replay {
                 List.copyOf(a.commits),
                 claim.stepsSoFar(),
                 changesFromClaim(a, claim::equals),
-                ofJob);
+                ofJob,
+                List.copyOf(a.allFailures));
     }
 
     /** A stale write cannot be seen if an earlier round has left the same values. */
@@ -151,6 +155,7 @@ final class Replay {
                 && !schedule.cancels()
                 && since(asExpired).columns().stream().allMatch(lease::isTime);
         claimOf(a).ifPresent(this::tellSharedName);
+        successor.ifPresent(b -> late.changesOfB.addAll(Actor.changesOf(b.commits)));
         a.commits.clear();
         journal.compareAllTables();
         story.add("A", "resumes");
@@ -175,8 +180,7 @@ final class Replay {
                     "A waits for a lock that B has kept since before its claim. Let B end that transaction first."
                             + story);
         }
-        requireReplaced(
-                Actor.changesOf(a.commits).stream().filter(this::mayPrecedeB).toList());
+        requireReplaced(a);
         return outcome;
     }
 
@@ -274,11 +278,20 @@ final class Replay {
     }
 
     /** Those writes of A are harmless because B replaces them, which at least changes the stored epoch. */
-    private void requireReplaced(List<Change> early) throws SQLException {
+    private void requireReplaced(Actor a) throws SQLException {
+        List<Change> early =
+                Actor.changesOf(a.commits).stream().filter(this::mayPrecedeB).toList();
+        Set<String> jobOfB = Set.copyOf(journal.jobRow().orElse(Map.of()).values());
+        List<String> epochsOfA = since(asExpired).columns().stream()
+                .map(each -> lease.isTime(each) ? "" : asExpired.getOrDefault(each, ""))
+                .filter(each -> each.matches("\\d+"))
+                .toList();
+        story.add("A", "COMMITS", early);
         if (!early.isEmpty() && successor.isPresent()) {
             round.resume(successor.get());
         }
         for (Change change : early) {
+            late.tables.add(change.table());
             if (isWrittenByB(change)) {
                 continue;
             } else if (successor.isPresent()
@@ -287,6 +300,18 @@ final class Replay {
                         "A and B store the same values in " + change.table().name()
                                 + ", so the write stores no newer epoch, and a stale one would not show. Let the stubs return another value at each call."
                                 + story);
+            }
+            Change last = early.stream().filter(change::isOfSameRow).reduce(change, (first, next) -> next);
+            if (last.after().isPresent() && successor.isPresent()) {
+                // The epoch's column is not declared, but the predicate usually shows it.
+                Map<String, String> epochs = new HashMap<>(last.after().get());
+                Predicate<String> isCompared = name -> a.steps.stream().anyMatch(s -> s.compares(last.table(), name));
+                boolean hasPredicate = epochs.keySet().stream().anyMatch(isCompared);
+                List<String> key = last.table().key();
+                epochs.keySet().removeIf(hasPredicate ? isCompared.negate() : key::contains);
+                boolean epochIsOfClaim = !epochsOfA.isEmpty() && !a.hasReadSequence;
+                boolean lacksOwn = epochIsOfClaim && epochsOfA.stream().noneMatch(epochs::containsValue);
+                late.unreplaced.add(new LateWrites.Unreplaced(last.table(), epochs, lacksOwn, jobOfB, story));
             }
             notCovered.add("A changed " + change.table().name()
                     + " after it had lost the job, and no worker replaced that change.");
@@ -327,6 +352,8 @@ final class Replay {
     }
 
     private void noteInvisible(Actor actor) {
+        actor.ignoredWrites.forEach(each -> notCovered.add(
+                "this write to an ignored table: " + each.withoutLiterals().brief()));
         actor.invisible.forEach(each -> notCovered.add("this write reported rows, but changed no value: "
                 + each.withoutLiterals().brief()));
     }

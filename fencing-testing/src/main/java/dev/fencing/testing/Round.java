@@ -282,6 +282,7 @@ final class Round implements AutoCloseable {
                 session.writes.stream()
                         .filter(each -> journal.isInvisible(each, changes))
                         .forEach(actor.invisible::add);
+                session.writes.stream().filter(journal::writesIgnored).forEach(actor.ignoredWrites::add);
             }
             session.open.clear();
             session.writes.clear();

@@ -91,6 +91,18 @@ record Step(Kind kind, String sql, List<String> frames, Sender sender) {
         return indexOf(table.simpleName(), sql) >= 0;
     }
 
+    boolean writes(Table table) {
+        return has("\\b(UPDATE|INTO|DELETE FROM) (\\S+\\.)?\\W?NAME\\b", table.simpleName());
+    }
+
+    boolean compares(Table table, String column) {
+        return names(table) && has("\\bNAME\\W?(, ?-?\\d+\\))? ?<(?!>)|(?<!<)>=? ?(\\S+\\.)?\\W?NAME\\b", column);
+    }
+
+    private boolean has(String pattern, String name) {
+        return sql.matches("(?isU).*(" + pattern.replace("NAME", Pattern.quote(name)) + ").*");
+    }
+
     boolean fetchesKeys() {
         return FETCHES_KEYS.matcher(sql).matches();
     }

@@ -78,7 +78,7 @@ public final class TakeoverCheck {
         return this;
     }
 
-    /** Leaves out tables that a stale worker may write, such as a log of attempts, or that are too large to compare. */
+    /** Neither checks nor restores these tables. Name only a log of attempts, or a table that is only read. */
     public TakeoverCheck ignoring(String... tables) {
         ignored.addAll(List.of(tables));
         return this;

@@ -33,6 +33,7 @@ final class Verification {
     private final Lease lease;
     private final Map<String, Integer> covered = new LinkedHashMap<>();
     private final Set<String> notCovered = new LinkedHashSet<>();
+    private final LateWrites late = new LateWrites();
 
     /** These wait for the other replays, because a stale write says more. */
     private final List<Inconclusive> doubts = new ArrayList<>();
@@ -61,7 +62,7 @@ final class Verification {
         try {
             resumeOthers = watcher.pausesOthers.get();
             try (Observer observer = Observer.open(watcher.sources(), scenario)) {
-                return new Verification(watcher, scenario, observer).run();
+                return new Verification(watcher, scenario, observer).runOrExplain();
             }
         } catch (SQLException e) {
             throw new Inconclusive(String.valueOf(e.getMessage()), e);
@@ -75,10 +76,26 @@ final class Verification {
         }
     }
 
+    /** Adds to any failure what the test has left in the database. */
+    private String runOrExplain() throws SQLException {
+        try {
+            return run();
+        } catch (AssertionError failure) {
+            String left = scenario.undoes() ? observer.changedTables(false) : "";
+            String rest = (left.isEmpty() ? "" : "\n  These tables stay changed: " + left + ".") + ignoredChanges();
+            throw rest.isEmpty() ? failure : new AssertionError(failure.getMessage() + rest, failure);
+        }
+    }
+
+    private String ignoredChanges() {
+        String tables = observer.changedTables(true);
+        return tables.isEmpty() ? "" : "\n  Not covered: these ignored tables stay changed: " + tables + ".";
+    }
+
     private String run() throws SQLException {
         Path first = undisturbed();
         for (String name : scenario.epochTables()) {
-            if (observer.seen().keySet().stream().noneMatch(each -> each.isNamed(name))) {
+            if (observer.catalog().tables().stream().noneMatch(each -> each.isNamed(name) && !scenario.ignores(each))) {
                 throw new Inconclusive("epochPredicate(…) names " + name
                         + ", which is ignored or does not exist. Pass the table's name in the database.");
             }
@@ -133,6 +150,7 @@ final class Verification {
         try (Round round = newRound()) {
             begin(round).requireSameTables(path);
         }
+        late.requireOlderEpochs();
         if (scenario.cancel().isPresent() && !hasCancelledHeldJob) {
             throw new Inconclusive(
                     "The cancel has never changed the running job. Let it find the job of each replay, whose key may differ.");
@@ -146,6 +164,15 @@ final class Verification {
                     "The reaper frees a job that has just been claimed, so a slow job never finishes. Let it wait for a timeout after "
                             + lease.column() + ".");
         }
+        for (Table table : observer.seen().keySet()) {
+            if (scenario.hasEpochPredicate(table) && !late.tables.contains(table)) {
+                notCovered.add("the epoch predicate of " + table.name()
+                        + " was never tried, because no stale write could commit there, as under @FencedJob.");
+            }
+        }
+        String tried = scenario.epochTables().stream()
+                .filter(name -> late.tables.stream().anyMatch(each -> each.isNamed(name)))
+                .collect(Collectors.joining(", "));
         return "Takeover test passed: a worker of " + steps + " steps changed none of "
                 + observer.seen().size()
                 + " tables after "
@@ -153,11 +180,11 @@ final class Verification {
                         .map(each -> each.getKey() + " (" + each.getValue() + " replays)")
                         .collect(Collectors.joining(", or "))
                 + "." + (scenario.ignored().isEmpty() ? "" : " Ignored: " + String.join(", ", scenario.ignored()) + ".")
-                + (scenario.epochTables().isEmpty()
-                        ? ""
-                        : " It could write " + String.join(", ", scenario.epochTables()) + " until its successor had.")
+                + (tried.isEmpty() ? "" : " It could write " + tried + " until its successor had.")
                 + " This covers one path for one job of " + scenario.table()
-                + ", and no batch or effect outside the database." + path.describe()
+                + ", and no batch or effect outside the database."
+                + path.describe(!scenario.ignored().isEmpty())
+                + ignoredChanges()
                 + notCovered.stream().map(each -> "\n  Not covered: " + each).collect(Collectors.joining());
     }
 
@@ -241,6 +268,6 @@ final class Verification {
 
     private Replay begin(Round round) {
         round.enqueue(whyLastJobStays);
-        return new Replay(round, scenario, observer.jobs(), lease, notCovered);
+        return new Replay(round, scenario, observer.jobs(), lease, notCovered, late);
     }
 }

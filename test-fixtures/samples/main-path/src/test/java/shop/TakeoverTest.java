@@ -69,14 +69,13 @@ class TakeoverTest {
                     jdbc.update("INSERT INTO movement VALUES (1, 'tea', 5)");
                     jdbc.update("INSERT INTO " + table + " (id, status, run_at) VALUES (?, 'pending', now())", job);
                 })
-                .undoing()
-                .epochPredicate(Inventory.class);
+                .undoing();
     }
 
     /** The runtime checks the claim of the other workers at each commit. This one has no fence but its statement. */
     private TakeoverCheck inPlainTransaction(Consumer<FencingToken> write) throws SQLException {
         Arbiter arbiter = Arbiter.of(pool, JobTable.newBuilder("jobs").sharedCounter("job_epoch").build());
-        return check("jobs", 1).worker(() -> {
+        return check("jobs", 1).epochPredicate(Inventory.class).worker(() -> {
             for (Claim claim : arbiter.claimDue(1, "plain", Duration.ofSeconds(30))) {
                 transaction.executeWithoutResult(status -> write.accept(claim.token()));
                 arbiter.complete(claim.token()).orThrow();

@@ -1,0 +1,39 @@
+package dev.fencing.testing;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A's writes under the epoch predicate after it had lost its job. One that stays needs an older epoch than B's. */
+final class LateWrites {
+
+    /** {@code epochs} has the columns that may be the row's epoch. {@code lacksOwn} is true if none has A's. */
+    record Unreplaced(Table table, Map<String, String> epochs, boolean lacksOwn, Set<String> jobOfB, Story story) {}
+
+    final Set<Table> tables = new HashSet<>();
+    final List<Change> changesOfB = new ArrayList<>();
+    final List<Unreplaced> unreplaced = new ArrayList<>();
+
+    /** Runs last, because only the replays in which B writes first show a constant. */
+    void requireOlderEpochs() {
+        for (Unreplaced late : unreplaced) {
+            long constants = late.epochs.entrySet().stream()
+                    .filter(each -> isConstant(late.table, each))
+                    .count();
+            boolean isOfB = constants > 0 || late.epochs.values().stream().anyMatch(late.jobOfB::contains);
+            if (constants == late.epochs.size() || (late.lacksOwn && isOfB)) {
+                throw new AssertionError("Worker A changed " + late.table.name()
+                        + " after it had lost its job, and B did not replace that. A stored no older epoch than B's."
+                        + " Store the epoch that the claim returned, and do not read it again." + late.story);
+            }
+        }
+    }
+
+    private boolean isConstant(Table table, Map.Entry<String, String> cell) {
+        var ofTable = changesOfB.stream().filter(each -> each.table().equals(table));
+        var values = ofTable.flatMap(each -> each.after().stream()).map(row -> row.get(cell.getKey()));
+        return values.distinct().toList().equals(List.of(cell.getValue()));
+    }
+}
