@@ -17,6 +17,7 @@ import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Recognises the expressions that make the ticket of a claim. Such a value matches no row but the one that is claimed
@@ -74,6 +75,13 @@ final class NewTickets {
                         .filter(call -> ClaimCallers.of(module).has(call.name()))
                         .flatMap(call -> call.arguments().stream())
                         .flatMap(syntax::ingredients)
+                        // The ticket may wait in a list.
+                        .flatMap(each -> Stream.concat(
+                                Stream.of(each),
+                                syntax.usesOf(each)
+                                        .flatMap(use -> syntax.calledOn(use).stream())
+                                        .filter(call -> call.name().equals("add"))
+                                        .flatMap(syntax::ingredients)))
                         .map(Expression::span)
                         .collect(Collectors.toSet()));
     }

@@ -87,9 +87,11 @@ public final class FreshValues {
         return trace(use, List.of());
     }
 
-    /** Returns why a caller may pass the same value twice for a parameter. */
-    public Optional<Repeated> ofCallers(Member method, int index) {
-        return ofArguments(new Usages(module).calls(method), index, this::repeated);
+    /**
+     * Returns why a caller may pass the same value twice for a parameter, or for the final fields of it that are given.
+     */
+    public Optional<Repeated> ofCallers(Member method, int index, List<KnownField> path) {
+        return ofArguments(new Usages(module).calls(method), index, each -> trace(each, path));
     }
 
     /** Judges the value that some fields lead to. The object that has them must be new for each use, like a ticket. */

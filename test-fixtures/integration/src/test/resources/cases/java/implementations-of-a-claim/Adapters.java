@@ -65,4 +65,12 @@ class Adapters {
     Tokens sequence() {
         return () -> jdbc.queryForObject("SELECT nextval('fence')", Long.class);
     }
+
+    // expect: UnverifiableEpoch
+    static class InMemory implements Claims {
+        long last;
+        public synchronized List<Long> claim(long id) {
+            return List.of(++last);
+        }
+    }
 }

@@ -257,4 +257,20 @@ class Board {
     int keepTicket(long id, String next) {
         return jdbc.update("UPDATE chore SET status = ?, lease_expires_at = NULL WHERE id = ? AND status = 'claimed' AND (lease_expires_at IS NULL OR lease_expires_at < now())", next, id);
     }
+
+    interface Chores {
+        // expect: none
+        @ClaimStatement
+        @org.apache.ibatis.annotations.Update("UPDATE chore SET status = 'claimed', ticket = #{ticket} WHERE status = 'open' AND id = 1")
+        int byTicket(Lease lease);
+
+        // expect: UnfencedClaim
+        @ClaimStatement
+        @org.apache.ibatis.annotations.Update("UPDATE chore SET status = 'claimed', ticket = #{holder} WHERE status = 'open' AND id = 1")
+        int byHolder(Lease lease);
+    }
+
+    boolean throughMapper(Chores chores) {
+        return chores.byTicket(Lease.of(name)) == 1 || chores.byHolder(Lease.of(name)) == 1;
+    }
 }

@@ -6,6 +6,7 @@ import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ExternalEffects;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
@@ -15,6 +16,7 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimValues;
+import dev.fencing.code.summary.InputReads;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
@@ -126,11 +128,7 @@ public final class ClaimMethodCheck {
         boolean mayClaim;
         if (module.methods().externalArbiter(claim).isPresent()) {
             // ClaimCalls judges the result of a method that overrides the claim itself.
-            mayClaim = body.place().claims()
-                    || found.results().stream()
-                            .flatMap(body.types().syntax()::chain)
-                            .map(Trees::methodOf)
-                            .noneMatch(ExternalEffects::isNondeterministic);
+            mayClaim = body.place().claims() || !returnsClock(body, found);
         } else if (body.code().isEmpty()) {
             mayClaim = hasClaimingSql(module.methods().callee(whole.orElseThrow()));
         } else {
@@ -140,9 +138,32 @@ public final class ClaimMethodCheck {
                             .anyMatch(call -> code.contains(call.getKey().span())
                                     && call.getValue().callee().filter(claiming).isPresent());
         }
-        if (!mayClaim) {
+        if (!mayClaim
+                && whole.filter(each -> keepsJobsInMemory(body, each, found)).isPresent()) {
+            body.report(
+                    Rule.UnverifiableEpoch,
+                    code,
+                    "This implementation of " + claim.method().name()
+                            + " uses no database, so its epochs are not known to fence a write.",
+                    "If only tests use it, move it to the test sources. Otherwise name its source in @ClaimStatement(externalArbiter = \"...\").");
+        } else if (!mayClaim) {
             reportNoClaim(body, code, "This implementation of " + claim.method().name());
         }
+    }
+
+    private boolean keepsJobsInMemory(MethodState body, Member method, ClaimImplementations.Implementation found) {
+        return method.hasBody()
+                && !returnsClock(body, found)
+                && body.calls().keySet().stream().noneMatch(call -> new InputReads(module, summaries).isOne(body, call))
+                && body.types().syntax().expressions().stream()
+                        .anyMatch(each -> body.types().ownField(each).isPresent());
+    }
+
+    private static boolean returnsClock(MethodState body, ClaimImplementations.Implementation found) {
+        return found.results().stream()
+                .flatMap(body.types().syntax()::chain)
+                .map(Trees::methodOf)
+                .anyMatch(name -> ExternalEffects.isNondeterministic(name) || JavaTime.readsClock(name));
     }
 
     /** An implementation may be switched off, and hand out no job. */

@@ -20,6 +20,7 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Lambdas;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
@@ -77,7 +78,11 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
         }
         // Code passes 0 to an implementation that needs no epoch. A library's interface has any number of others.
         boolean mayBeForOther = !model.graph().isApplication(body.typed().owner(owed.call()))
-                || (owed.duty().isOptional() && (isGeneric(body, owed) || owed.isConstant(body.typed())));
+                || ((isGeneric(body, owed) || owed.isConstant(body.typed()))
+                        && (owed.duty().isOptional()
+                                || !Lambdas.of(body.module())
+                                        .implementing(body.typed().owner(owed.call()))
+                                        .isEmpty()));
         boolean isOther =
                 owed.source().isForeign() || UntracedEpoch.isOther(new Mention(member, owed.argument()), model);
         return Optional.of(

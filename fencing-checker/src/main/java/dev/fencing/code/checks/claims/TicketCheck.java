@@ -8,7 +8,9 @@ import dev.fencing.code.execution.SharedTickets;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
@@ -19,6 +21,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.FreshValues;
 import dev.fencing.code.types.ListedValues;
+import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
@@ -48,14 +51,14 @@ import java.util.stream.Stream;
 record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, FileFindings findings) {
 
     /** What a statement binds as a new ticket, and its position among all values. Each is empty if it is unknown. */
-    private record Ticket(Optional<SqlUse.Bound> bound, Optional<Integer> position) {}
+    private record Ticket(String name, Optional<SqlUse.Bound> bound, Optional<Integer> position) {}
 
     private record Why(String text, boolean isLost) {}
 
     private static final String FIX =
             "Call UUID.randomUUID() for each claim, and bind the result, or pass it as a parameter of its own.";
     private static final String FIX_LOST =
-            "If it is a new UUID.randomUUID(), the check has lost sight of it there: bind it as an argument of its own. If you cannot, verify it, and give this method @UnfencedWriteAllowed. Replace any other ticket with such a UUID.";
+            "If it is a new UUID.randomUUID(), the check has lost sight of it there: make it directly before each claim, and bind it as an argument of its own. If you cannot, verify it, and give this method @UnfencedWriteAllowed. Replace any other ticket with such a UUID.";
 
     void check() {
         ProgramIndex module = body.module();
@@ -111,7 +114,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
             boolean isPlaced = name.isEmpty()
                     && ordinal < placeholders.beforeGaps()
                     && use.bound(name, 0, placeholders).map(SqlUse.Bound::at).equals(own.map(SqlUse.Bound::at));
-            bound.put(name + "#" + ordinal, new Ticket(own, isPlaced ? Optional.of(ordinal) : Optional.empty()));
+            bound.put(name + "#" + ordinal, new Ticket(name, own, isPlaced ? Optional.of(ordinal) : Optional.empty()));
             Optional<BoundValue> value = context.values().boundTo(name, ordinal);
             return Optional.of(BoundValue.named(name + "#" + ordinal)
                     .with(value.flatMap(BoundValue::constant))
@@ -119,7 +122,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         };
         return steps.in(use, context.with(context.configuredTables(), recorded), ClaimStatements::claimsIn)
                 .flatMap(claim -> claim.tickets().stream())
-                .map(value -> bound.getOrDefault(value.identity(), new Ticket(Optional.empty(), Optional.empty())))
+                .map(value -> bound.getOrDefault(value.identity(), new Ticket("", Optional.empty(), Optional.empty())))
                 .distinct()
                 // Outside a claim method, this is the insert of a new job from its object.
                 .filter(ticket -> body.place().claims()
@@ -135,9 +138,23 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         List<Parameter> parameters = member.method().parameters();
         for (int i = 0; i < parameters.size(); i++) {
             Parameter parameter = parameters.get(i);
+            String type = body.qualified(parameter.type());
+            // A mapper or repository binds a component of a record by its name, unless an accessor computes it.
+            Optional<KnownField> component = body.module()
+                    .field(type, Names.simple(ticket.name()).replace("(", ""))
+                    .filter(each -> !member.hasBody()
+                            && body.module()
+                                    .field(type, Names.simple(Names.parent(ticket.name())))
+                                    .isEmpty()
+                            && each.in().isRecord()
+                            && body.module()
+                                    .methods()
+                                    .of(each.in(), each.field().name())
+                                    .isEmpty()
+                            && !new Usages(body.module()).calls(member).isEmpty());
             if (at.equals(Optional.of(parameter.span()))
-                    && EpochTypes.of(body.module()).isTicket(body.qualified(parameter.type()))) {
-                return fresh.ofCallers(member, i).map(TicketCheck::describe);
+                    && (component.isPresent() || EpochTypes.of(body.module()).isTicket(type))) {
+                return fresh.ofCallers(member, i, component.stream().toList()).map(TicketCheck::describe);
             }
         }
         return at.flatMap(span -> valueAt(body, span))

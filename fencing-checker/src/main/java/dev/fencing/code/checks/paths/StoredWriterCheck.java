@@ -5,7 +5,9 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.Placements;
+import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
@@ -27,17 +29,28 @@ record StoredWriterCheck(CallGraph graph, Paths paths) {
                     && paths.start(step)
                             .filter(start -> reach.from(start) != Reach.Verdict.ACCEPTED)
                             .isEmpty();
-            if (isAccepted && isStored(graph.body(member), step.at())) {
+            if (isAccepted
+                    && (isStored(graph.body(member), step.at())
+                            || (isFunction(member) && paths.start(step).isPresent()))) {
                 findings.add(
                         member,
                         Rule.UnknownEntryPoint,
                         step.at().span(),
                         reach.table().name(),
-                        "This stored callback writes " + step.table()
+                        "This callback writes " + step.table()
                                 + " through a @NonJobWriter, and it is not known whether a job runs it.",
-                        "Make this call in a method of a named class, and call that directly or through an interface of your own.");
+                        "Move the code into an ordinary method of a named class, and call that directly or through an interface of your own.");
             }
         }
+    }
+
+    /** An object such as a {@code Runnable} can be stored like a lambda. */
+    private boolean isFunction(Member member) {
+        return PlainCalls.runsFunction(member.method().name())
+                && graph.module()
+                        .hasSupertype(
+                                member.className(),
+                                type -> !graph.isApplication(type) && BackgroundWork.isCallback(type));
     }
 
     private boolean isStored(TypedBody body, Expression code) {
