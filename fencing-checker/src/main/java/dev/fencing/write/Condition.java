@@ -1,7 +1,9 @@
 package dev.fencing.write;
 
+import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The conjunction of conditions that hold for every written row.
@@ -17,6 +19,19 @@ public record Condition(List<Tokens> parts) {
 
     public static Condition none() {
         return new Condition(List.of());
+    }
+
+    /** Whether it may read a column of the stored row, as opposed to the row that an upsert proposes. */
+    public boolean mayRead(String column) {
+        return parts.stream().anyMatch(part -> mayRead(part, column));
+    }
+
+    private static boolean mayRead(Tokens condition, String column) {
+        return condition.has(TokenKind.HOLE)
+                || IntStream.range(0, condition.size())
+                        .anyMatch(at -> condition.get(at).isName()
+                                && condition.nameOf(condition.get(at)).equals(column)
+                                && !(at >= 2 && condition.is(at - 2, "EXCLUDED") && condition.is(at - 1, ".")));
     }
 
     /** Returns the conditions of an UPDATE or DELETE, such as its WHERE clause. Other writes have none. */

@@ -123,6 +123,9 @@ public final class BuiltStatement implements Mutable {
         SqlUse made = new SqlUse(all.text(), at, true, Optional.of(library), language);
         all.bound().forEach(made::bind);
         made.mark(SqlUse.Trait.BUILT);
+        if (parts.isNarrowed()) {
+            made.mark(SqlUse.Trait.OMITS_CONDITIONS);
+        }
         if (parts.isOpen()) {
             made.mark(SqlUse.Trait.UNKNOWN_COLUMNS);
         }

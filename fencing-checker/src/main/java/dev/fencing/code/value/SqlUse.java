@@ -79,6 +79,8 @@ public final class SqlUse {
         RUN_BY_PROVIDER,
         /** It stores columns that cannot be determined. */
         UNKNOWN_COLUMNS,
+        /** It may have further conditions, which its text leaves out because they prove nothing. */
+        OMITS_CONDITIONS,
         /** It is the result of any override of an abstract method. */
         FROM_SUBCLASSES,
         /** The string is a message, such as a label or a log line. */

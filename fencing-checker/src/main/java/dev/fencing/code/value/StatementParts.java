@@ -113,6 +113,10 @@ public final class StatementParts {
         updatesExisting = Optional.of(updates);
     }
 
+    boolean isNarrowed() {
+        return narrowed;
+    }
+
     boolean isOpen() {
         return open;
     }

@@ -4,7 +4,9 @@ import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Reason;
 import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.proof.fence.Verdict;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.InsertColumns;
 import dev.fencing.rule.context.SqlOrigin;
@@ -18,6 +20,7 @@ import dev.fencing.rule.message.MisplacedOr;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
 import java.util.List;
 import java.util.Optional;
 
@@ -90,6 +93,15 @@ record RowFenceRules(
             Advice reentrant = advised(diagnose(write, relaxed, verdict).orElse(diagnostic), write, relaxed, verdict)
                     .advice();
             return usual.withAdvice(Messages.reentrant(reentrant).keyedAs(usual.advice()));
+        }
+        // The callers of a routine are unknown, so any of them may repeat a key.
+        if (!matchesEqual
+                && write.write() instanceof Write.Update update
+                && update.writeScope().kind() == WriteScope.Kind.ROUTINE
+                && write.target().epochColumn().isPresent()
+                && diagnostic.rule() == Rule.MissingEpochPredicate
+                && Repeats.areRefusedBy(table)) {
+            return usual.withAlternative(Fix.Caller.REPEATING_JOB, Advice.of(Messages.REENTRANT));
         }
         return matchesEqual && !isStamped ? Messages.orSecondWrite(usual, table) : usual;
     }

@@ -78,7 +78,7 @@ public record Diagnostic(
         return withAlternative(Fix.Caller.ANY, alternative);
     }
 
-    Diagnostic withAlternative(Fix.Caller caller, Advice alternative) {
+    public Diagnostic withAlternative(Fix.Caller caller, Advice alternative) {
         return new Diagnostic(
                 rule, message, advice.appendLine(caller, alternative), edits, isSummary, order, key, subject);
     }

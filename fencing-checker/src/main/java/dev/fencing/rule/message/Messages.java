@@ -154,11 +154,18 @@ public final class Messages {
                 withPredicate("DELETE FROM " + table.name() + " WHERE ", table, wording);
             case "REPLACE", "INSERT OR REPLACE", "MERGE … KEY" ->
                 Advice.of("Use an upsert whose update compares " + wording.column(table.epochColumn())
-                        + " with the incoming epoch");
+                        + " with the incoming epoch"
+                        + (table.comparison() == FencedTable.Comparison.STRICT
+                                        && table.sequenceColumn().isEmpty()
+                                ? ". If a key may repeat, compare with <= and declare comparison = EpochComparison.REENTRANT"
+                                : ""));
             case "WHERE CURRENT OF" -> withPredicate("Select the row by its key, and add: AND ", table, wording);
             default ->
                 Advice.of("Load into a staging table, then INSERT … SELECT from it with the claim's epoch in "
-                        + wording.column(table.epochColumn()));
+                        + wording.column(table.epochColumn())
+                        + (kind.startsWith("LOAD")
+                                ? ". LOCAL and IGNORE need INSERT IGNORE, and REPLACE needs an upsert"
+                                : ""));
         };
         return Diagnostic.of(
                         Rule.UnfencedWrite,

@@ -17,6 +17,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.fix.Repeats;
 import dev.fencing.rule.message.Language;
+import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlText;
@@ -47,11 +48,11 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
         if (use.is(SqlUse.Trait.CHECKED_ELSEWHERE)) {
             return Optional.empty();
         }
-        if (use.is(SqlUse.Trait.BUILT) && sql.writes().stream().anyMatch(this::setsEpochTooEarly) && runsOnMySql()) {
-            return Optional.of(UnprovedWrites.broken(
-                    fenced,
-                    "This upsert never updates the columns that it sets after the epoch. On MySQL, the condition moves into each assignment, and then sees the new epoch.",
-                    "Set the epoch last."));
+        Optional<CheckResult> misordered = sql.writes().stream()
+                .flatMap(write -> checkOrder(write, fenced).stream())
+                .findFirst();
+        if (misordered.isPresent()) {
+            return misordered;
         }
         return unmapped()
                 .map(missing -> UnprovedWrites.broken(
@@ -116,22 +117,47 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
                         .anyMatch(getter -> Names.property(getter.name()).equals(attribute)));
     }
 
-    private boolean setsEpochTooEarly(Write write) {
-        FencedTable table = Target.tableOf(write).flatMap(declarations::fenced).orElse(null);
-        if (table == null
+    /** On MySQL, jOOQ repeats an upsert's condition in each assignment, where it sees the earlier assignments. */
+    private Optional<CheckResult> checkOrder(Write write, CheckResult fenced) {
+        if (!use.is(SqlUse.Trait.BUILT)
                 || !(write instanceof Write.Insert insert
                         && insert.onExisting() instanceof Write.OnExisting.Updates update)) {
-            return false;
+            return Optional.empty();
         }
-        boolean dataFollows = update.assignments().stream()
-                .map(Assignment::column)
-                .dropWhile(column -> !column.equals(table.epochColumn()))
-                .anyMatch(column -> !column.equals(table.epochColumn()));
+        FencedTable table = Target.tableOf(write).flatMap(declarations::fenced).orElse(null);
+        if (table == null || !table.hasEpochColumn() || !runsOnMySql()) {
+            return Optional.empty();
+        }
+        List<String> columns =
+                update.assignments().stream().map(Assignment::column).toList();
+        int epoch = columns.indexOf(table.epochColumn());
+        if (epoch < 0) {
+            return Optional.empty();
+        }
         // A comparison with <= still holds for the new epoch.
-        return dataFollows
+        if (!columns.stream().skip(epoch).allMatch(table.epochColumn()::equals)
                 && table.sequenceColumn().isEmpty()
                 && FenceProof.prove(insert, Repeats.refusedIn(table), ProofRules.CODE, declarations)
-                        instanceof Verdict.Fenced;
+                        instanceof Verdict.Fenced) {
+            return Optional.of(UnprovedWrites.broken(
+                    fenced,
+                    "This upsert never updates the columns that it sets after the epoch. On MySQL, the condition moves into each assignment, and then sees the new epoch.",
+                    "Set the epoch last."));
+        }
+        // The sequence decides only between equal epochs, so it cannot keep a newer one from being stored.
+        return columns.stream()
+                .limit(epoch)
+                .filter(column -> !table.sequenceColumn().equals(Optional.of(column)))
+                .filter(column -> use.is(SqlUse.Trait.OMITS_CONDITIONS)
+                        || update.condition().mayRead(column))
+                .findFirst()
+                .map(column -> UnprovedWrites.broken(
+                        fenced,
+                        "This upsert may change " + column
+                                + " without storing the epoch. On MySQL, the condition moves into each assignment, and may then read the new "
+                                + column + ".",
+                        "Remove the predicate, and declare "
+                                + Messages.otherFence(table.name().toString()) + "."));
     }
 
     /** The rendered statement is in PostgreSQL's syntax whatever the database, so its own dialect says nothing. */

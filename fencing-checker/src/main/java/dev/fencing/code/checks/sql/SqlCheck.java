@@ -179,11 +179,15 @@ public record SqlCheck(
             placed = saves.explain(placed, use);
             all.add(ofBinding ? origins.addTo(placed, others.get(0).at()) : placed);
         }
-        if (UnprovedWrites.looksFenced(found)) {
+        // A warning about an upsert's new row must not hide an error in its update.
+        if (UnprovedWrites.looksFenced(found)
+                || (found.isAccepted() && all.stream().anyMatch(each -> each.rule() == Rule.UnfencedInsert))) {
             Optional<CheckResult> cannotRun = broken.check(found);
             if (cannotRun.isPresent()) {
                 return cannotRun.get();
             }
+        }
+        if (UnprovedWrites.looksFenced(found)) {
             if (use.is(SqlUse.Trait.INCOMPLETE)) {
                 return UnprovedWrites.unknownSql(found);
             }
