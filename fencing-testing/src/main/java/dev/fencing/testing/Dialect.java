@@ -25,17 +25,21 @@ enum Dialect {
             "SELECT 1",
             "SELECT 1");
 
+    /** Pairs each partition with its whole table. PostgreSQL has a function for that only since version 12. */
+    private static final String WITH_PARTS = """
+            WITH RECURSIVE parts(part, whole) AS (SELECT oid, oid FROM pg_class WHERE relkind = 'p' AND oid NOT IN (SELECT inhrelid FROM pg_inherits)
+                UNION SELECT inhrelid, whole FROM pg_inherits JOIN parts ON inhparent = part)""";
+
     /** Lists the tables that an application has locked against readers on PostgreSQL. */
-    static final String LOCKED_TABLES =
-            "SELECT n.nspname || '.' || c.relname FROM pg_locks l JOIN pg_class c ON c.oid = coalesce(pg_partition_root(l.relation), l.relation)"
-                    + " JOIN pg_namespace n ON n.oid = c.relnamespace JOIN pg_stat_activity a ON a.pid = l.pid"
-                    + " WHERE l.mode = 'AccessExclusiveLock' AND l.locktype = 'relation' AND a.datname = current_database() AND a.backend_type = 'client backend'";
+    static final String LOCKED_TABLES = WITH_PARTS
+            + " SELECT n.nspname || '.' || c.relname FROM pg_locks l LEFT JOIN parts ON part = l.relation JOIN pg_class c ON c.oid = coalesce(whole, l.relation)"
+            + " JOIN pg_namespace n ON n.oid = c.relnamespace JOIN pg_stat_activity a ON a.pid = l.pid"
+            + " WHERE l.mode = 'AccessExclusiveLock' AND l.locktype = 'relation' AND a.datname = current_database() AND a.backend_type = 'client backend'";
 
     /** Lists the quoted name of each partition on PostgreSQL, and that of its whole table. */
-    static final String PARTITIONS = """
-            WITH names AS (SELECT c.oid, relispartition, format('"%s"."%s"', replace(nspname, '"', '""'), replace(relname, '"', '""')) AS quoted
-                             FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace)
-            SELECT p.quoted, w.quoted FROM names p JOIN names w ON w.oid = pg_partition_root(p.oid) WHERE p.relispartition""";
+    static final String PARTITIONS = WITH_PARTS + """
+            , names AS (SELECT c.oid, format('"%s"."%s"', replace(nspname, '"', '""'), replace(relname, '"', '""')) AS quoted FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace)
+            SELECT p.quoted, w.quoted FROM parts JOIN names p ON p.oid = part JOIN names w ON w.oid = whole WHERE part <> whole""";
 
     final String lockAtOnce;
 
