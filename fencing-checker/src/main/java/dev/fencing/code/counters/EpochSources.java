@@ -95,11 +95,10 @@ final class EpochSources {
         for (Member member : pending) {
             Set<Counter> own = new Roles(module).takesEpoch(member) ? Set.of() : takenBy(member);
             Optional<Annotation> job = new FencedJobMethods(graph).annotation(member);
-            if (!own.isEmpty()) {
-                own.forEach(counter -> sources.add(new Source(member, counter)));
-            } else if (job.isPresent()) {
+            own.forEach(counter -> sources.add(new Source(member, counter)));
+            if (job.isPresent() && (own.isEmpty() || asksForJobToken(member))) {
                 ofJob(member, job.get()).ifPresent(counter -> sources.add(new Source(member, counter)));
-            } else {
+            } else if (own.isEmpty()) {
                 for (Links.Link link : Links.of(graph).to(member)) {
                     TypedBody caller = graph.body(link.caller());
                     Optional<Expression.Call> lease = leaseAround(caller, link.call());
@@ -113,6 +112,13 @@ final class EpochSources {
             }
         }
         return sources;
+    }
+
+    private boolean asksForJobToken(Member job) {
+        TypedBody body = graph.body(job);
+        return body.syntax().calls().stream()
+                .anyMatch(
+                        call -> call.name().equals("token") && body.owner(call).equals(FencingRuntime.EXECUTION));
     }
 
     private static Optional<Expression.Call> leaseAround(TypedBody body, Expression code) {

@@ -47,6 +47,27 @@ interface Items extends JpaRepository<Inventory, String> {
     @Modifying
     @Query("UPDATE Heir i SET i.quantity = 0, i.writerEpoch = :epoch WHERE i.writerEpoch < :epoch")
     int clearHeir(@FencingEpoch long epoch);
+
+    // expect: none
+    @FencedWrite("inventory")
+    @Modifying
+    @Query("UPDATE Renamed i SET i.quantity = 0, i.stamp = :epoch WHERE i.stamp < :epoch")
+    int clearRenamed(@FencingEpoch long epoch);
+
+    // expect: MissingEpochPredicate
+    @FencedWrite("inventory")
+    @Modifying
+    @Query("UPDATE Renamed i SET i.quantity = 0, i.writerEpoch = :epoch, i.stamp = :epoch WHERE i.stamp < :epoch")
+    int clearByBothNames(@FencingEpoch long epoch);
+}
+
+@Entity
+@DynamicUpdate
+@Table(name = "inventory")
+class Renamed {
+    @Id String sku;
+    int quantity;
+    @Column(name = "writer_epoch", insertable = false, updatable = false) long stamp;
 }
 
 @Entity

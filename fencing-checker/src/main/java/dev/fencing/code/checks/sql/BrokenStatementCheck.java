@@ -34,8 +34,12 @@ import java.util.stream.Stream;
 /** Reports a statement that has the epoch predicate, but that its library cannot run as it is written. */
 record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlUse use, ParsedSql sql) {
 
-    private record Unmapped(Entity entity, String attribute, String column) {
+    private record Unmapped(Entity entity, String attribute, String column, String mapped) {
         String fix() {
+            if (!mapped.equals(attribute)) {
+                return "Remove " + attribute + " from the query, because the attribute for " + column + " is " + mapped
+                        + ".";
+            }
             String mapping = "@Column(name = \"" + column + "\", insertable = false, updatable = false) ";
             boolean isKotlin = Language.of(entity.in().file().path()) == Language.KOTLIN;
             return "Use a native query, or give " + entity.in().type().name() + " this attribute: " + mapping
@@ -90,9 +94,23 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
                 .filter(FencedTable::hasEpochColumn)
                 .limit(1)
                 .flatMap(table -> Stream.concat(Stream.of(table.epochColumn()), table.sequenceColumn().stream()))
-                .map(column -> new Unmapped(entity, entities.attribute(entity, column), column))
+                .flatMap(column -> {
+                    String mapped = entities.attribute(entity, column);
+                    // The query may use the column's usual attribute although the entity has given it another name.
+                    return Stream.concat(
+                                    Stream.of(mapped),
+                                    Stream.of(Entities.camelCase(column)).filter(this::assigns))
+                            .map(attribute -> new Unmapped(entity, attribute, column, mapped));
+                })
                 .filter(each -> lacks(entity, each.attribute()))
                 .findFirst();
+    }
+
+    private boolean assigns(String attribute) {
+        return sql.writes().stream()
+                .anyMatch(write -> write instanceof Write.Update update
+                        && update.assignments().stream()
+                                .anyMatch(each -> each.column().equalsIgnoreCase(attribute)));
     }
 
     /** Hibernate also resolves the attributes of subclasses. A path into an embedded object has been found. */

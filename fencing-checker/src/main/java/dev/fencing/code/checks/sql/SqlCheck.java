@@ -47,6 +47,7 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
+import dev.fencing.write.Write;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -179,24 +180,29 @@ public record SqlCheck(
             placed = saves.explain(placed, use);
             all.add(ofBinding ? origins.addTo(placed, others.get(0).at()) : placed);
         }
-        // A warning about an upsert's new row must not hide an error in its update.
-        if (UnprovedWrites.looksFenced(found)
-                || (found.isAccepted() && all.stream().anyMatch(each -> each.rule() == Rule.UnfencedInsert))) {
+        // A warning about an upsert's new row must not hide a finding about its update.
+        List<Finding> ofNewRows =
+                all.stream().filter(each -> each.rule() == Rule.UnfencedInsert).toList();
+        boolean warnsOnly = found.isAccepted() && !ofNewRows.isEmpty();
+        if (UnprovedWrites.looksFenced(found) || warnsOnly) {
             Optional<CheckResult> cannotRun = broken.check(found);
             if (cannotRun.isPresent()) {
                 return cannotRun.get();
             }
         }
-        if (UnprovedWrites.looksFenced(found)) {
+        if (UnprovedWrites.looksFenced(found)
+                || (warnsOnly && atUse.writes().stream().anyMatch(SqlCheck::mayUpdate))) {
+            CheckResult warnings = new CheckResult(ofNewRows, List.of());
             if (use.is(SqlUse.Trait.INCOMPLETE)) {
-                return UnprovedWrites.unknownSql(found);
+                return UnprovedWrites.unknownSql(found).and(warnings);
             }
             if (!unknown.isEmpty() && use.needsBindings() && EpochCheck.reportsUnknown(body)) {
                 return Results.map(
-                        UnprovedWrites.unknownEpoch(found, bindingFix(body, use)),
-                        each -> unknown.get(0)
-                                .map(at -> origins.addTo(each, at))
-                                .orElse(each));
+                                UnprovedWrites.unknownEpoch(found, bindingFix(body, use)),
+                                each -> unknown.get(0)
+                                        .map(at -> origins.addTo(each, at))
+                                        .orElse(each))
+                        .and(warnings);
             }
         }
         boolean elsewhere = all.isEmpty() && (use.is(SqlUse.Trait.MESSAGE) || use.is(SqlUse.Trait.CHECKED_ELSEWHERE));
@@ -209,6 +215,10 @@ public record SqlCheck(
                                         || !found.findings().stream().allMatch(each -> isUnrelated(use, each)))
                                 .map(site -> withKind(site, use))
                                 .toList());
+    }
+
+    private static boolean mayUpdate(Write write) {
+        return !(write instanceof Write.Insert insert) || insert.onExisting() instanceof Write.OnExisting.Updates;
     }
 
     private static WriteSite withKind(WriteSite site, SqlUse use) {
