@@ -126,7 +126,7 @@ final class RefusedCodeTest {
         List<String> unfenced = List.of(
                 "UPDATE shelf SET n = 1 WHERE id = 1",
                 "UPDATE note SET n = n - 1",
-                "INSERT INTO shelf (id, n) VALUES (1, 2) ON CONFLICT (id) DO UPDATE SET n = 2",
+                "INSERT INTO note (id, n) VALUES (1, 2) ON CONFLICT (id) DO UPDATE SET n = 2",
                 "MERGE INTO shelf s USING wallet w ON s.id = w.id WHEN MATCHED THEN UPDATE SET n = w.n",
                 "DELETE FROM shelf WHERE id = 1");
         TemporaryProject project = new TemporaryProject(folder).with("~/db/migration/V1__init.sql", SCHEMA);
