@@ -99,7 +99,8 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
                     // The query may use the column's usual attribute although the entity has given it another name.
                     return Stream.concat(
                                     Stream.of(mapped),
-                                    Stream.of(Entities.camelCase(column)).filter(this::assigns))
+                                    Stream.of(Entities.camelCase(column))
+                                            .filter(usual -> !mapped.contains(".") && assigns(usual)))
                             .map(attribute -> new Unmapped(entity, attribute, column, mapped));
                 })
                 .filter(each -> lacks(entity, each.attribute()))
