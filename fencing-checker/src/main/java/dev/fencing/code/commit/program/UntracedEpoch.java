@@ -432,7 +432,7 @@ public final class UntracedEpoch {
         List<Member> targets = model.targets(body, call);
         boolean isStatement = model.sql().isStatement(body, call);
         // In a program that declares no claim at all, any statement may be one, and any UUID its ticket.
-        mayBeClaim |= isStatement || call.name().equals("randomUUID")
+        mayBeClaim |= (isStatement || call.name().equals("randomUUID"))
                 ? !model.module().hasClaims() && !(isStatement && model.module().exists(FencingRuntime.TOKEN))
                 : body.owner(call).startsWith("dev.fencing.runtime.") && !step.isRaised();
         if (targets.stream().anyMatch(model::claims)
