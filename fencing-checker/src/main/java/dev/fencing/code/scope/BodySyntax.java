@@ -316,6 +316,14 @@ public final class BodySyntax {
         return variable(name).flatMap(LocalVariable::initialValue);
     }
 
+    /**
+     * Returns the initial value of a variable that is used only here, so nothing has changed it, or else the
+     * expression.
+     */
+    public Expression inlined(Expression value) {
+        return initialValue(value).filter(any -> usesOf(value).count() == 1).orElse(value);
+    }
+
     /** Returns the expressions that a method, lambda, method reference, anonymous class or switch returns. */
     public List<Expression> results(Object code) {
         if (code instanceof Expression.New created && created.body().isPresent()) {

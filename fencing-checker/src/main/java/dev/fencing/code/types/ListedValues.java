@@ -18,7 +18,7 @@ public record ListedValues(BodyTypes types) {
         List<Expression> first = made instanceof Expression.New copy
                         && copy.body().isEmpty()
                         && copy.type().endsWith("List")
-                ? copy.arguments()
+                ? copy.arguments().stream().map(syntax::inlined).toList()
                 : List.of(made);
         List<Expression> known = new ArrayList<>();
         for (Expression each : first) {

@@ -20,6 +20,15 @@ class Adapters {
         }
     }
 
+    // expect: UnfencedClaim
+    class FilledLater implements Claims {
+        public List<Long> claim(long id) {
+            List<Long> epochs = new java.util.ArrayList<>();
+            epochs.add(1L);
+            return epochs;
+        }
+    }
+
     // expect: none
     class Decorator implements Claims {
         Claims next;

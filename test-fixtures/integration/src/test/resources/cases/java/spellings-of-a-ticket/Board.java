@@ -103,6 +103,23 @@ class Board {
 
     // expect: none
     @ClaimStatement
+    List<Chore> copiedList(long id) {
+        List<Object> first = Arrays.asList(UUID.randomUUID().toString(), id);
+        List<Object> v = new ArrayList<>(first);
+        return jdbc.query(CLAIM + " RETURNING id, ticket", (row, n) -> new Chore(row.getLong("id"), row.getString("ticket")), v.toArray());
+    }
+
+    // expect: UnfencedClaim
+    @ClaimStatement
+    List<Chore> changedBeforeTheCopy(long id) {
+        List<Object> first = Arrays.asList(UUID.randomUUID().toString(), id);
+        first.set(0, "node");
+        List<Object> v = new ArrayList<>(first);
+        return jdbc.query(CLAIM + " RETURNING id, ticket", (row, n) -> new Chore(row.getLong("id"), row.getString("ticket")), v.toArray());
+    }
+
+    // expect: none
+    @ClaimStatement
     List<Chore> array(long id) {
         Object[] v = {UUID.randomUUID().toString(), id};
         return jdbc.query(CLAIM + " RETURNING id, ticket", (row, n) -> new Chore(row.getLong("id"), row.getString("ticket")), v);

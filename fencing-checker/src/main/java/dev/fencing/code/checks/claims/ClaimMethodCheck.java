@@ -132,7 +132,9 @@ public final class ClaimMethodCheck {
         } else if (body.code().isEmpty()) {
             mayClaim = hasClaimingSql(module.methods().callee(whole.orElseThrow()));
         } else {
-            mayClaim = found.results().stream().allMatch(each -> isNoJob(body, each))
+            mayClaim = found.results().stream()
+                            .allMatch(
+                                    each -> isNoJob(body, body.types().syntax().inlined(each)))
                     || mayClaim(body)
                     || body.calls().entrySet().stream()
                             .anyMatch(call -> code.contains(call.getKey().span())
