@@ -13,7 +13,8 @@ public record ListedValues(BodyTypes types) {
 
     public Optional<Expression> at(Expression bound, int position) {
         BodySyntax syntax = types.syntax();
-        Expression list = Trees.methodOf(bound).equals("toArray") ? types.receiver(bound) : bound;
+        Expression taken = Trees.methodOf(syntax.inlined(bound)).equals("toArray") ? syntax.inlined(bound) : bound;
+        Expression list = Trees.methodOf(taken).equals("toArray") ? types.receiver(taken) : taken;
         Expression made = syntax.initialValue(list).orElse(list);
         List<Expression> first = made instanceof Expression.New copy
                         && copy.body().isEmpty()
@@ -47,7 +48,7 @@ public record ListedValues(BodyTypes types) {
                 return Optional.empty();
             }
             isCertain &= call.name().equals("add")
-                    && call.span().end() < bound.span().start()
+                    && call.span().end() < taken.span().start()
                     && syntax.container(call).flatMap(syntax::container).equals(block);
             if (isCertain) {
                 known.add(call.arguments().get(0));

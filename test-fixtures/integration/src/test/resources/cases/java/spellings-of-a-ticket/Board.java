@@ -118,6 +118,14 @@ class Board {
         return jdbc.query(CLAIM + " RETURNING id, ticket", (row, n) -> new Chore(row.getLong("id"), row.getString("ticket")), v.toArray());
     }
 
+    // expect: UnfencedClaim
+    @ClaimStatement
+    List<Chore> changedAfterTheCopy(long id) {
+        Object[] v = Arrays.asList(UUID.randomUUID().toString(), id).toArray();
+        v[0] = "node";
+        return jdbc.query(CLAIM + " RETURNING id, ticket", (row, n) -> new Chore(row.getLong("id"), row.getString("ticket")), v);
+    }
+
     // expect: none
     @ClaimStatement
     List<Chore> array(long id) {
