@@ -55,17 +55,17 @@
         <dependency>
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-annotations</artifactId>
-            <version>0.13.0</version>
+            <version>0.14.0</version>
         </dependency>
         <dependency>
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-runtime-core</artifactId>
-            <version>0.13.0</version>
+            <version>0.14.0</version>
         </dependency>
         <dependency>
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-testing</artifactId>
-            <version>0.13.0</version>
+            <version>0.14.0</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -81,7 +81,7 @@
             <plugin>
                 <groupId>dev.fencing</groupId>
                 <artifactId>fencing-maven-plugin</artifactId>
-                <version>0.13.0</version>
+                <version>0.14.0</version>
                 <executions>
                     <execution>
                         <goals>
@@ -109,7 +109,7 @@
                         <path>
                             <groupId>dev.fencing</groupId>
                             <artifactId>fencing-checker</artifactId>
-                            <version>0.13.0</version>
+                            <version>0.14.0</version>
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
