@@ -1,5 +1,7 @@
 package dev.fencing.code.calls;
 
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -16,11 +18,13 @@ import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +37,8 @@ import java.util.stream.Stream;
  *
  * <p>A method that passes its own parameter there, such as a template method or a decorator, hands the duty on to its
  * callers. The marks are not simply shared within a hierarchy, because another implementation may need no epoch.
+ * A library's interface such as {@code Consumer} has any number of those, so a call through it owes nothing, and the
+ * mark gets a warning instead.
  */
 public final class EpochDuties {
 
@@ -46,17 +52,24 @@ public final class EpochDuties {
     /**
      * The duty of one argument.
      *
-     * @param marked the parameter in which it is finally believed
+     * @param slot the parameter that takes it, and that is marked or handed on
      * @param receiver the class that the called object must be able to have
      * @param isOptional whether the call may run an implementation that needs no epoch instead
      */
-    public record Duty(int position, Slot marked, String receiver, boolean isOptional) {}
+    public record Duty(Slot slot, String receiver, boolean isOptional) {
+        public int position() {
+            return slot.position();
+        }
+    }
 
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Map<String, Set<Member>> byName = new HashMap<>();
-    private final Map<Member, Set<Duty>> handedOn = new HashMap<>();
-    private final Map<Member, Set<Member>> debtors = new HashMap<>();
+    private final Map<Member, List<Duty>> own = new HashMap<>();
+    /** Only the next step is kept. With the final marks, each decorator would repeat those of all the others. */
+    private final Map<Member, Map<Duty, Set<Duty>>> handedOn = new HashMap<>();
+
+    private final Set<Member> callers = new LinkedHashSet<>();
 
     private EpochDuties(ProgramIndex module) {
         this.module = module;
@@ -89,6 +102,7 @@ public final class EpochDuties {
     public List<Duty> at(TypedBody body, Expression.Call call) {
         Optional<Callee> declared = body.types().callees().of(call);
         if (call.name().equals(BodySyntax.CONSTRUCTOR)
+                || !graph.isApplication(body.owner(call))
                 || !(byName.containsKey(call.name())
                         || declared.filter(this::mayHaveCompiledMark).isPresent())) {
             return List.of();
@@ -103,10 +117,28 @@ public final class EpochDuties {
                                 || module.areRelated(duty.receiver(), body.owner(call))
                                 || !module.isSubtype(body.owner(call), target.className())))
                 .filter(duty -> !shown.contains(duty.position()))
-                .map(duty ->
-                        new Duty(duty.position(), duty.marked(), duty.receiver(), duty.isOptional() || mayNeedNone))
+                .map(duty -> new Duty(duty.slot(), duty.receiver(), duty.isOptional() || mayNeedNone))
                 .distinct()
                 .toList();
+    }
+
+    /** Whether a library's interface lets code call a method without seeing what it asks of its callers. */
+    public boolean hasUncheckedCallers(Member method) {
+        String name = method.method().name();
+        return module.hasSupertype(
+                method.className(),
+                type -> !graph.isApplication(type)
+                        && (Callbacks.runsFunction(type, name) || isCalledOn(type, method)));
+    }
+
+    private boolean isCalledOn(String type, Member method) {
+        String name = method.method().name();
+        return graph.calling(name)
+                .map(graph::body)
+                .anyMatch(body -> body.syntax().calls().stream()
+                        .anyMatch(call -> call.name().equals(name)
+                                && Names.simple(body.owner(call)).equals(Names.simple(type))
+                                && body.types().callees().fits(call, method)));
     }
 
     /** Returns the methods of a name that believe a parameter, or hand it on to one that does. */
@@ -114,9 +146,27 @@ public final class EpochDuties {
         return byName.getOrDefault(name, Set.of());
     }
 
-    /** Returns the members with a call that owes an epoch to a method. */
-    public Set<Member> debtorsOf(Member marked) {
-        return debtors.getOrDefault(marked, Set.of());
+    /** Returns the members with a call that has a duty. */
+    public Set<Member> callers() {
+        return callers;
+    }
+
+    /** Whether some duties lead to a marked parameter that is wanted. */
+    public boolean leadTo(List<Duty> duties, Predicate<Slot> wanted) {
+        Worklist<Duty> pending = Worklist.of(duties);
+        for (Duty duty : pending) {
+            Member method = duty.slot().method();
+            if (marks(method).stream().anyMatch(each -> each.slot().equals(duty.slot())) && wanted.test(duty.slot())) {
+                return true;
+            }
+            // A call may have made a duty optional that its method does not ask for as such.
+            for (boolean isOptional : List.of(false, true)) {
+                handedOn.getOrDefault(method, Map.of())
+                        .getOrDefault(new Duty(duty.slot(), duty.receiver(), isOptional), Set.of())
+                        .forEach(pending::add);
+            }
+        }
+        return false;
     }
 
     /** Whether a method has duties for its callers only because it hands a parameter on. */
@@ -124,39 +174,54 @@ public final class EpochDuties {
         return handedOn.containsKey(method);
     }
 
-    /** Returns what a method asks of its callers. Its body also believes the marks of the methods that it overrides. */
-    public Stream<Duty> ofCallers(Member method) {
-        Stream<Duty> own = graph.withOverridden(method)
-                .flatMap(each -> callee(each).epochs().stream())
-                .sorted()
-                .filter(position ->
-                        !Names.isToken(callee(method).parameterTypes().get(position)))
-                .map(position -> new Duty(position, new Slot(method, position), method.className(), false));
-        return Stream.concat(own, handedOn.getOrDefault(method, Set.of()).stream());
+    /** Returns the duties of a method's marks. Its body also believes those of the methods that it overrides. */
+    public List<Duty> marks(Member method) {
+        return own.computeIfAbsent(
+                method,
+                key -> graph.withOverridden(method)
+                        .flatMap(each -> callee(each).epochs().stream())
+                        .sorted()
+                        .distinct()
+                        .filter(position ->
+                                !Names.isToken(callee(method).parameterTypes().get(position)))
+                        .map(position -> new Duty(new Slot(method, position), method.className(), false))
+                        .toList());
+    }
+
+    private Stream<Duty> ofCallers(Member method) {
+        return Stream.concat(marks(method).stream(), handedOn.getOrDefault(method, Map.of()).keySet().stream());
     }
 
     private void handOn(TypedBody body, Expression.Call call, Deque<String> pending) {
         Member caller = body.member();
+        Map<Integer, List<Integer>> parameters = new HashMap<>();
         for (Duty duty : at(body, call)) {
-            debtors.computeIfAbsent(duty.marked().method(), key -> new LinkedHashSet<>())
-                    .add(caller);
+            callers.add(caller);
             // A template method believes only in the subclass that has the mark.
             String receiver = Trees.isThis(body.receiver(call)) && module.isSubtype(duty.receiver(), caller.className())
                     ? duty.receiver()
                     : caller.className();
-            for (Expression argument : body.operands(call, duty.position(), false)) {
-                for (Expression end : body.syntax().sources().ends(argument)) {
-                    int position = graph.parameter(new Mention(caller, end));
-                    if (position >= 0
-                            && !caller.isConstructor()
-                            && !callee(caller).epochs().contains(position)
-                            && handedOn.computeIfAbsent(caller, key -> new LinkedHashSet<>())
-                                    .add(new Duty(position, duty.marked(), receiver, duty.isOptional()))) {
-                        index(caller, pending);
-                    }
-                }
+            for (int position : parameters.computeIfAbsent(duty.position(), key -> passedOn(body, call, key))) {
+                handedOn.computeIfAbsent(caller, key -> new LinkedHashMap<>())
+                        .computeIfAbsent(new Duty(new Slot(caller, position), receiver, duty.isOptional()), key -> {
+                            index(caller, pending);
+                            return new LinkedHashSet<>();
+                        })
+                        .add(duty);
             }
         }
+    }
+
+    /** Returns the positions of the caller's unmarked parameters that an argument may be. */
+    private List<Integer> passedOn(TypedBody body, Expression.Call call, int argument) {
+        Member caller = body.member();
+        return body.operands(call, argument, false).stream()
+                .flatMap(each -> body.syntax().sources().ends(each).stream())
+                .map(end -> graph.parameter(new Mention(caller, end)))
+                .filter(position -> position >= 0
+                        && !caller.isConstructor()
+                        && !callee(caller).epochs().contains(position))
+                .toList();
     }
 
     private static Stream<Known> localClasses(SourceFile file) {

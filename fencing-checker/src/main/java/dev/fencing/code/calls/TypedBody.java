@@ -14,11 +14,13 @@ import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the methods of the application, overrides included, to which the calls of a member dispatch. */
@@ -33,6 +35,7 @@ public final class TypedBody {
     private final BodySyntax syntax;
     private final BodyTypes types;
     private final IdentityHashMap<Expression, List<Member>> targets = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, List<Member>> reached = new IdentityHashMap<>();
     private final IdentityHashMap<Expression, Optional<KnownField>> fields = new IdentityHashMap<>();
 
     TypedBody(CallGraph graph, Member member) {
@@ -107,10 +110,57 @@ public final class TypedBody {
 
     /**
      * Returns every method of the application that a call may run. Beside its {@linkplain #targets targets}, those are
-     * the overrides in local and compiled classes, and the implementations of a library's interface. An implementation
-     * of a generic method is left out if the arguments do not fit it.
+     * the overrides in local and compiled classes, and the implementations of a library's interface. One is left out
+     * if the arguments or the receiver do not fit it.
      */
     public List<Member> reached(Expression.Call call) {
+        List<Member> known = reached.get(call);
+        if (known == null) {
+            known = implementations(call)
+                    .filter(fitsReceiver(receiver(call)))
+                    .filter(each -> types.callees().fits(call, each))
+                    .distinct()
+                    .toList();
+            reached.put(call, known);
+        }
+        return known;
+    }
+
+    /** Whether a call may run a lambda, or a method with a body that is not wanted. */
+    public boolean mayRunOther(Expression.Call call, Predicate<Member> wanted) {
+        return reached(call).stream().anyMatch(each -> each.hasBody() && !wanted.test(each))
+                || (graph.isApplication(owner(call))
+                        && !Lambdas.of(module).implementing(owner(call)).isEmpty());
+    }
+
+    private Predicate<Member> fitsReceiver(Expression receiver) {
+        List<Expression> objects = syntax.sources().ends(receiver).stream()
+                .map(end -> types.ownField(end)
+                        .filter(each -> each.field().isFinal() && each.in().isSame(member.in()))
+                        .flatMap(each -> each.field().initializer())
+                        .orElse(end))
+                .toList();
+        // The class is known exactly, as in: final Port dry = new DryRun().
+        if (!objects.isEmpty() && objects.stream().allMatch(each -> createdClass(each).isPresent())) {
+            return method -> objects.stream()
+                    .anyMatch(each -> module.isSubtype(createdClass(each).orElseThrow(), method.className()));
+        }
+        // The inferred type of "flag ? print : clear" is only that of its first branch.
+        if (types.alternatives(receiver).count() > 1) {
+            return method -> true;
+        }
+        return method -> !new ReceiverTypes(graph).hasOtherArguments(type(receiver), method.className());
+    }
+
+    private Optional<String> createdClass(Expression value) {
+        return value instanceof Expression.New created && created.body().isEmpty()
+                ? Optional.of(module.qualified(created.type(), member.in()))
+                        .filter(type -> module.type(type).isPresent()
+                                && syntax.localType(created.type()).isEmpty())
+                : Optional.empty();
+    }
+
+    private Stream<Member> implementations(Expression.Call call) {
         String owner = owner(call);
         boolean isOwn = graph.isApplication(owner);
         Stream<Member> others = !isVirtual(call)
@@ -126,10 +176,7 @@ public final class TypedBody {
                 : targets(call).stream()
                         .flatMap(graph::compiledImplementations)
                         .filter(each -> module.isSubtype(each.className(), owner));
-        return Stream.concat(targets(call).stream(), Stream.concat(others, compiled))
-                .filter(each -> types.callees().fits(call, each))
-                .distinct()
-                .toList();
+        return Stream.concat(targets(call).stream(), Stream.concat(others, compiled));
     }
 
     /** Returns the targets of a call that have code. */

@@ -20,8 +20,11 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.context.Provenance;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /** Evaluates the arguments of calls that no library model handles. */
 record Arguments(MethodState body, ExpressionEvaluator evaluator) {
@@ -124,16 +127,18 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Records the arguments that are epochs only to an implementation, or to a method further on. */
     void owed(Expression.Call call, IntFunction<Value> values) {
-        for (EpochDuties.Duty duty : EpochDuties.of(body.module()).at(body.typed(), call)) {
-            for (Expression argument : body.typed().operands(call, duty.position(), false)) {
-                Value value = values.apply(duty.position());
+        Map<Integer, List<EpochDuties.Duty>> byPosition = EpochDuties.of(body.module()).at(body.typed(), call).stream()
+                .collect(Collectors.groupingBy(EpochDuties.Duty::position, TreeMap::new, Collectors.toList()));
+        byPosition.forEach((position, duties) -> {
+            for (Expression argument : body.typed().operands(call, position, false)) {
+                Value value = values.apply(position);
                 if (!value.isClaim()) {
                     body.owed()
                             .add(new MethodState.Owed(
-                                    call, argument, duty, value.origin(evaluator.written(argument.span()))));
+                                    call, argument, duties, value.origin(evaluator.written(argument.span()))));
                 }
             }
-        }
+        });
     }
 
     /** Whether a callee may be no more than a constructor or factory. The result of a claim method is believed. */

@@ -14,6 +14,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
@@ -128,12 +129,17 @@ final class OriginTrace {
                     visit(step.value(), found ? change.of(type) : change);
                 }
             } else if ((types.mayHoldEntity(type) && types.mayBeChanged(body.type(step.value()), change))
-                    || body.type(step.value()).arguments().size() > 1) {
+                    || hasKeys(body.type(step.value()))) {
                 boolean narrower = change.depth() != Depth.REACHABLE && module.isSubtype(type, change.entity());
                 visit(step.value(), narrower ? change.of(type) : change);
             }
         }
         return origins;
+    }
+
+    /** The content of a map is its value, but an entity may also be its key, or that of its entries in a stream. */
+    private static boolean hasKeys(StaticType type) {
+        return type.arguments().size() > 1 || (type.isContainer() && hasKeys(type.element()));
     }
 
     private void visit(Expression value, Change change) {
@@ -200,6 +206,11 @@ final class OriginTrace {
         Optional<Expression> container = body.containerOfInput(name);
         if (container.isPresent()) {
             follow(container.get(), change.inElement());
+            // The callback of computeIfAbsent(key, …) or merge(key, value, …) also gets those arguments.
+            syntax.inputOf(name).flatMap(syntax::consumer).stream()
+                    .flatMap(call -> call.arguments().stream())
+                    .filter(each -> !Trees.isFunction(each))
+                    .forEach(each -> follow(each, change));
         } else {
             syntax.initialValue(name)
                     .ifPresentOrElse(value -> follow(value, change), () -> origins.add(change.from(Source.MANAGED)));

@@ -6,6 +6,7 @@ import dev.fencing.code.entity.NewChildren;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Links.Link;
+import dev.fencing.code.execution.Receivers;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Member;
@@ -58,9 +59,9 @@ final class TypeArguments {
 
     /** Returns a write as the caller sees it, or nothing if the caller's types rule it out. */
     Optional<Reach> narrow(Link link, Reach below) {
-
         return new Receivers(graph)
-                .narrow(link, below)
+                .narrow(link, below.receiver())
+                .map(below::on)
                 .flatMap(reach -> reach.open()
                         .or(() -> ofOverride(link))
                         .map(open -> substitute(link, reach, open))

@@ -8,6 +8,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
@@ -53,7 +54,16 @@ public final class MethodState {
     public record Handed(Callee to, int position, Span at, Provenance source) {}
 
     /** An argument that a method believes to be the epoch, although the method that the call names does not say so. */
-    public record Owed(Expression.Call call, Expression argument, EpochDuties.Duty duty, Provenance source) {
+    public record Owed(Expression.Call call, Expression argument, List<EpochDuties.Duty> duties, Provenance source) {
+        /** Whether the declared parameter has a type variable, so that the argument need not be a number at all. */
+        public boolean isGeneric(MethodState in) {
+            return in.callees().of(call).stream()
+                    .flatMap(callee -> in.module().methods().parameters(callee).stream()
+                            .skip(duties.get(0).position())
+                            .limit(1))
+                    .anyMatch(StaticType::isVariable);
+        }
+
         public boolean isConstant(TypedBody in) {
             return in.syntax().sources().ends(argument).stream()
                     .map(end -> in.field(end)

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.async.AsyncOperators;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.results.CallFacts;
 import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.ParameterSummary;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ public final class BodyCalls implements CallFacts {
 
     private final MethodState body;
     private final MethodSummaries summaries;
+    private final ClaimedCalls claimed;
     private final Predicate<SqlUse> countMatters;
     private final BiPredicate<CallSite, Span> exempt;
     private final IdentityHashMap<Expression, RejectionSummary> known = new IdentityHashMap<>();
@@ -49,6 +52,17 @@ public final class BodyCalls implements CallFacts {
             MethodSummaries summaries,
             Predicate<SqlUse> countMatters,
             BiPredicate<CallSite, Span> exempt) {
+        this(body, summaries, countMatters, exempt, StaticType.ANY);
+    }
+
+    /** {@code self} is the type of the object on which the body runs. */
+    BodyCalls(
+            MethodState body,
+            MethodSummaries summaries,
+            Predicate<SqlUse> countMatters,
+            BiPredicate<CallSite, Span> exempt,
+            StaticType self) {
+        this.claimed = new ClaimedCalls(body, summaries, self);
         this.body = body;
         this.summaries = summaries;
         this.countMatters = countMatters;
@@ -58,6 +72,18 @@ public final class BodyCalls implements CallFacts {
     /** Returns the defects in callees that execute SQL on behalf of this body. */
     public List<ResultAnalysis.Defect> defectsInCallees() {
         return inCallees;
+    }
+
+    /** Returns the same description without the calls that are only guessed to write, if there are any. */
+    public Optional<BodyCalls> withoutGuesses() {
+        Set<Span> guesses = body.calls().keySet().stream()
+                .filter(call -> underClaim(call).findAny().isPresent() && claimed.isGuess(call, site(call)))
+                .map(Expression::span)
+                .collect(Collectors.toSet());
+        return guesses.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new BodyCalls(body, summaries, countMatters, exempt.or((site, at) -> guesses.contains(at))));
     }
 
     /** Assumes that a call returns the update count of a write in its callee. */
@@ -80,9 +106,7 @@ public final class BodyCalls implements CallFacts {
 
     private RejectionSummary summarize(Expression call) {
         CallSite site = site(call);
-        if (exempt.test(site, call.span())
-                || startsJob(site)
-                || new ClaimedCalls(body, summaries).isOfOtherSubclass(call, site)) {
+        if (exempt.test(site, call.span()) || startsJob(site)) {
             return RejectionSummary.NONE;
         }
         if (site.is(Operation.ChecksClaim.class)) {
@@ -113,18 +137,19 @@ public final class BodyCalls implements CallFacts {
                         outcome == Operation.Outcome.COUNT ? NoRow.ofCount(type).asFact() : other);
             }
         }
+        Function<Callee, RejectionSummary> rejection =
+                callee -> summaries.rejection(callee, claimed.receiver(call, callee));
         RejectionSummary declared = site.callee()
                 .filter(callee -> callee.answers() || callee.signals() || summaries.sharesClaim(site))
-                .map(summaries::rejection)
+                .map(rejection)
                 .orElse(RejectionSummary.NONE);
         return declared.result().isPresent()
                 ? declared
-                : underClaim(call).map(summaries::rejection).reduce(declared, RejectionSummary::join);
+                : underClaim(call).map(rejection).reduce(declared, RejectionSummary::join);
     }
 
     private Stream<Callee> underClaim(Expression call) {
-        return new ClaimedCalls(body, summaries)
-                .behind(call, site(call))
+        return claimed.behind(call, site(call))
                 .filter(each -> !exempt.test(each, call.span()) && !startsJob(each))
                 .flatMap(each -> each.callee().stream());
     }

@@ -3,13 +3,16 @@ package dev.fencing.code.summary;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.ReceiverTypes;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
@@ -21,8 +24,10 @@ import java.util.stream.Stream;
 /**
  * Finds the methods that a call may run under its caller's claim, although the declared method does not show that. The
  * caller must test their results, and must not run them after a rejected write.
+ *
+ * @param self the type of {@code this}, if a caller knows more than the class that declares the body
  */
-record ClaimedCalls(MethodState body, MethodSummaries summaries) {
+record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self) {
 
     /** Returns the call as it would be if it named each of those methods. */
     Stream<CallSite> behind(Expression code, CallSite site) {
@@ -31,10 +36,7 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries) {
         }
         TypedBody typed = body.typed();
         Expression.Call call = typed.syntax().asCall(code);
-        Optional<String> job = call.arguments().stream()
-                .map(each -> typed.type(each).name())
-                .filter(EpochFields.of(body.module())::holdsClaim)
-                .findFirst();
+        Optional<String> job = passedJob(call);
         // A constant is meant for an implementation that needs no epoch, or else it is reported itself.
         boolean passesConstant =
                 body.owed().stream().anyMatch(each -> each.call().span().equals(call.span()) && each.isConstant(typed));
@@ -42,6 +44,7 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries) {
             return Stream.empty();
         }
         return Stream.concat(typed.reached(call).stream(), job.stream().flatMap(type -> returnedByLambdas(call, type)))
+                .filter(each -> !isOnItself(call) || new ReceiverTypes(graph()).mayBe(self, each.className()))
                 .map(each -> new CallSite(
                         site.owner(),
                         Optional.of(callee(each)),
@@ -54,15 +57,64 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries) {
                 .filter(summaries::sharesClaim);
     }
 
-    /** Whether a template method is called on a subclass that needs no epoch. */
-    boolean isOfOtherSubclass(Expression call, CallSite site) {
+    /**
+     * Whether a call is only guessed to run under a claim: it passes none, and may run an implementation that needs
+     * none.
+     */
+    boolean isGuess(Expression code, CallSite site) {
+        Expression.Call call = body.types().syntax().asCall(code);
+        if (summaries.sharesClaim(site) || passedJob(call).isPresent()) {
+            return false;
+        }
         EpochDuties duties = EpochDuties.of(body.module());
-        return site.callee()
-                        .filter(callee -> !duties.named(callee.name()).isEmpty() && !summaries.takesClaim(callee))
-                        .flatMap(body.module().methods()::signature)
-                        .filter(duties::handsOn)
-                        .isPresent()
-                && duties.at(body.typed(), body.types().syntax().asCall(call)).isEmpty();
+        List<MethodState.Owed> owed = body.owed().stream()
+                .filter(each -> each.call().span().equals(call.span()))
+                .toList();
+        // The input of a method reference is the claim, so nothing is owed.
+        if (owed.isEmpty() && !duties.at(body.typed(), call).isEmpty()) {
+            return false;
+        }
+        // A decorator passes on a number that its callers must take from their claim.
+        Member member = body.types().member();
+        if (duties.handsOn(member)
+                && !graph().callers(member).isEmpty()
+                && owed.stream().anyMatch(each -> !each.isGeneric(body))) {
+            return false;
+        }
+        return body.typed().mayRunOther(call, each -> summaries.takesClaim(callee(each)) || duties.handsOn(each));
+    }
+
+    /** Returns the type of a call's receiver if it can rule out some of the overrides that the callee runs. */
+    StaticType receiver(Expression code, Callee callee) {
+        Expression.Call call = body.types().syntax().asCall(code);
+        Expression receiver = body.typed().receiver(call);
+        if (isOnItself(call) && self.isKnown()) {
+            return self;
+        }
+        StaticType type = body.typed().type(receiver);
+        boolean isNarrower = !type.name().equals(callee.owner())
+                && body.module().isSubtype(type.name(), callee.owner())
+                && body.types().alternatives(receiver).count() == 1
+                && (call.receiver().isPresent() || isOnItself(call));
+        return isNarrower ? type : StaticType.ANY;
+    }
+
+    /** In an anonymous or local class, {@code this} is another object. */
+    private boolean isOnItself(Expression.Call call) {
+        return body.typed().receiver(call) instanceof Expression.Name name
+                && Trees.isItself(name)
+                && body.types().syntax().enclosingClosures(call).allMatch(Trees::isFunction)
+                && body.callees()
+                        .of(call)
+                        .filter(each -> body.module().isSubtype(body.types().member().className(), each.owner()))
+                        .isPresent();
+    }
+
+    private Optional<String> passedJob(Expression.Call call) {
+        return call.arguments().stream()
+                .map(each -> body.typed().type(each).name())
+                .filter(EpochFields.of(body.module())::holdsClaim)
+                .findFirst();
     }
 
     /**

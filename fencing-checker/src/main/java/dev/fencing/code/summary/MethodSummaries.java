@@ -2,6 +2,7 @@ package dev.fencing.code.summary;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.ReceiverTypes;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.dataflow.EvaluatedBody;
@@ -13,6 +14,7 @@ import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.results.CallFacts;
 import dev.fencing.code.results.Fact;
@@ -49,6 +51,8 @@ public final class MethodSummaries {
 
     private record Argument(Callee callee, int index, Fact value) {}
 
+    private record Target(Callee callee, StaticType receiver) {}
+
     private record Search(Callee from, Predicate<Callee> wanted) {}
 
     private final ProgramIndex module;
@@ -56,8 +60,8 @@ public final class MethodSummaries {
     private final Function<Callee, List<ParsedSql>> declaredSql;
     private final Function<Callee, List<SqlUse>> declaredUses;
     private final Map<Callee, Optional<MethodState>> bodies = new HashMap<>();
-    private final Fixpoint<Callee, RejectionSummary> rejections =
-            new Fixpoint<>(key -> Set.of(Budget.separately(() -> summarize(key)).orElseGet(() -> declared(key))));
+    private final Fixpoint<Target, RejectionSummary> rejections =
+            new Fixpoint<>(key -> Set.of(Budget.separately(() -> summarize(key.callee(), key.receiver())).orElseGet(() -> declared(key.callee()))));
     private final Fixpoint<Argument, ParameterSummary> parameters =
             new Fixpoint<>(key -> Set.of(Budget.separately(() -> follow(key)).orElse(ParameterSummary.NONE)));
     private final Fixpoint<Search, Boolean> searches =
@@ -120,16 +124,22 @@ public final class MethodSummaries {
     }
 
     RejectionSummary rejection(Callee callee) {
-        return rejections.get(callee).stream().reduce(RejectionSummary.NONE, RejectionSummary::join);
+        return rejection(callee, StaticType.ANY);
     }
 
-    private RejectionSummary summarize(Callee callee) {
+    /** The same on an object of some type. A template method then has only the steps of that subclass. */
+    RejectionSummary rejection(Callee callee, StaticType receiver) {
+        return rejections.get(new Target(callee, receiver)).stream()
+                .reduce(RejectionSummary.NONE, RejectionSummary::join);
+    }
+
+    private RejectionSummary summarize(Callee callee, StaticType receiver) {
         RejectionSummary declared = declared(callee);
         MethodState body = body(callee).orElse(null);
         if (body == null) {
-            return withoutBody(callee, declared);
+            return withoutBody(callee, receiver, declared);
         }
-        RejectionSummary derived = ResultAnalysis.of(body.code().get(0), facts(body), searchesIn(body))
+        RejectionSummary derived = ResultAnalysis.of(body.code().get(0), facts(body, receiver), searchesIn(body))
                 .summary();
         boolean unseen = callee.isFencedWrite()
                 && derived.equals(RejectionSummary.NONE)
@@ -145,7 +155,7 @@ public final class MethodSummaries {
     }
 
     /** The signature counts only where no statement or implementation says more. */
-    private RejectionSummary withoutBody(Callee callee, RejectionSummary declared) {
+    private RejectionSummary withoutBody(Callee callee, StaticType receiver, RejectionSummary declared) {
         List<ParsedSql> statements = declaredSql.apply(callee);
         if (!statements.isEmpty()
                 && statements.stream().allMatch(each -> sql.isPlainInsert(each) || isOfReaper(callee, each))) {
@@ -187,7 +197,8 @@ public final class MethodSummaries {
                 : implementations.stream();
         return callee.isFencedWrite() && !areSeen
                 ? declared
-                : possible.map(this::rejection)
+                : possible.filter(each -> new ReceiverTypes(CallGraph.of(module)).mayBe(receiver, each.owner()))
+                        .map(each -> rejection(each, receiver))
                         .reduce(areSeen ? RejectionSummary.NONE : declared, RejectionSummary::join);
     }
 
@@ -362,7 +373,11 @@ public final class MethodSummaries {
     }
 
     CallFacts facts(MethodState body) {
-        return new BodyCalls(body, this, use -> sql.writes(body, use), (site, at) -> false);
+        return facts(body, StaticType.ANY);
+    }
+
+    private CallFacts facts(MethodState body, StaticType receiver) {
+        return new BodyCalls(body, this, use -> sql.writes(body, use), (site, at) -> false, receiver);
     }
 
     /** Returns the evaluated body. A method that exhausts its budget is treated like one without source. */

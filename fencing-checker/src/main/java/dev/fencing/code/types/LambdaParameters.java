@@ -137,11 +137,20 @@ public record LambdaParameters(BodyTypes types) {
             return receiver;
         }
         return !(closure instanceof Expression.Lambda lambda)
-                ? receiver.element()
+                ? input(receiver)
                 : lambda.parameters().size() <= receiver.arguments().size()
                                 || (index == 0 && Callbacks.flow(call.name()) != Callbacks.Flow.AGGREGATE)
                         ? receiver.argument(index)
                         : receiver.element().guess();
+    }
+
+    /** The one input of a method reference stands for both a map's key and its value, and either may be an object. */
+    private static StaticType input(StaticType container) {
+        StaticType key = container.argument(0);
+        if (!Containers.isKeyed(container.name()) || !key.isKnown() || Containers.isValue(key.name())) {
+            return container.element();
+        }
+        return Containers.isValue(container.element().name()) ? key : StaticType.ANY;
     }
 
     /** Returns how many leading parameters of a library's callback have a fixed type rather than a type argument. */

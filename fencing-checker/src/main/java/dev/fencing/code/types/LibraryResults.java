@@ -116,6 +116,14 @@ record LibraryResults(BodyTypes types) {
         }
         String owner = types.callees().receiverType(call);
         if (Containers.isContainer(owner)) {
+            // List::stream is called on its input, while List::of wraps it.
+            if (types.syntax().isReference(call)
+                    && types.isStatic(call)
+                    && first.isContainer()
+                    && types.module.isSubtype(first.name(), owner)
+                    && !Containers.stores(name)) {
+                return ofContainer(call, first);
+            }
             return types.isStatic(call) ? ofFactory(call, owner, first) : ofContainer(call, receiver);
         }
         Optional<StaticType> requested =

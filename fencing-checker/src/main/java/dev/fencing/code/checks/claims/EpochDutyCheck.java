@@ -3,6 +3,7 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.EpochDuties;
 import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.program.UntracedEpoch;
@@ -10,7 +11,6 @@ import dev.fencing.code.dataflow.EpochResults;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -20,13 +20,13 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Lambdas;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.Provenance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Judges the arguments that {@link EpochDuties} finds, and warns of a mark whose callers cannot be found.
@@ -42,7 +42,7 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
         for (MethodState.Owed owed : body.owed()) {
             Span at = owed.argument().span();
             if (judged.stream().noneMatch(each -> each.at().equals(at) && each.source() instanceof Provenance.Other)) {
-                origin(body, owed)
+                origin(body, owed, any -> true)
                         .ifPresent(source ->
                                 found.add(new MethodState.Passed(owed.call().name(), at, source)));
             }
@@ -56,37 +56,41 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
                 .toList();
     }
 
-    private Optional<Provenance> origin(MethodState body, MethodState.Owed owed) {
+    private Optional<Provenance> origin(MethodState body, MethodState.Owed owed, Predicate<EpochDuties.Slot> wanted) {
         Member member = body.types().member();
-        EpochDuties.Slot marked = owed.duty().marked();
         List<Expression> ends = body.types().syntax().sources().ends(owed.argument()).stream()
                 .filter(end -> !isLeftToCallers(member, end))
                 .toList();
         if (ends.isEmpty()) {
             return Optional.empty();
-        } else if (!presented.presents(marked)) {
-            // The method may still store the epoch, for other code to present.
-            boolean isUnused = marked.method().hasBody()
-                    && model.graph()
-                            .body(marked.method())
-                            .syntax()
-                            .uses(marked.parameter())
-                            .isEmpty();
-            return isUnused || presented.isReaper(model.callee(marked.method()), marked.position())
-                    ? Optional.empty()
-                    : Optional.of(new Provenance.Unknown());
         }
-        // Code passes 0 to an implementation that needs no epoch. A library's interface has any number of others.
-        boolean mayBeForOther = !model.graph().isApplication(body.typed().owner(owed.call()))
-                || ((isGeneric(body, owed) || owed.isConstant(body.typed()))
-                        && (owed.duty().isOptional()
-                                || !Lambdas.of(body.module())
-                                        .implementing(body.typed().owner(owed.call()))
-                                        .isEmpty()));
+        EpochDuties duties = EpochDuties.of(body.module());
+        Predicate<EpochDuties.Slot> presents = wanted.and(presented::presents);
+        if (!duties.leadTo(owed.duties(), presents)) {
+            return duties.leadTo(owed.duties(), wanted.and(this::mayStore))
+                    ? Optional.of(new Provenance.Unknown())
+                    : Optional.empty();
+        }
+        // Code passes 0 to an implementation that needs no epoch.
+        List<EpochDuties.Duty> required =
+                owed.duties().stream().filter(each -> !each.isOptional()).toList();
+        boolean mayBeForOther = (owed.isGeneric(body) || owed.isConstant(body.typed()))
+                && (!duties.leadTo(required, presents) || body.typed().mayRunOther(owed.call(), any -> true));
         boolean isOther =
                 owed.source().isForeign() || UntracedEpoch.isOther(new Mention(member, owed.argument()), model);
         return Optional.of(
                 isOther && !mayBeForOther && !body.place().claims() ? owed.source() : new Provenance.Unknown());
+    }
+
+    /** A method that does not present its epoch may still store it, for other code to present. */
+    private boolean mayStore(EpochDuties.Slot marked) {
+        boolean isUnused = marked.method().hasBody()
+                && model.graph()
+                        .body(marked.method())
+                        .syntax()
+                        .uses(marked.parameter())
+                        .isEmpty();
+        return !isUnused && !presented.isReaper(model.callee(marked.method()), marked.position());
     }
 
     private boolean isLeftToCallers(Member member, Expression value) {
@@ -94,15 +98,8 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
                 && !member.isConstructor()
                 && !model.graph().body(member).syntax().isReassigned(value)
                 && !model.graph().callers(member).isEmpty()
-                && !EntryPoints.of(model.graph()).isCalledByFramework(member);
-    }
-
-    private static boolean isGeneric(MethodState body, MethodState.Owed owed) {
-        return body.callees().of(owed.call()).stream()
-                .flatMap(callee -> body.module().methods().parameters(callee).stream()
-                        .skip(owed.duty().position())
-                        .limit(1))
-                .anyMatch(StaticType::isVariable);
+                && !EntryPoints.of(model.graph()).isCalledByFramework(member)
+                && !EpochDuties.of(model.graph().module()).hasUncheckedCallers(member);
     }
 
     /**
@@ -129,15 +126,13 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
         if (!body.place().epochs().isEmpty()) {
             body.place()
                     .member()
-                    .ifPresent(member -> duties.ofCallers(member)
-                            .map(EpochDuties.Duty::marked)
-                            .filter(marked -> marked.method().equals(member))
-                            .forEach(marked -> checkCallers(body, marked)));
+                    .ifPresent(member -> duties.marks(member).forEach(duty -> checkCallers(body, duty.slot())));
         }
     }
 
     private boolean mayRun(MethodState body, Expression.Call call, Member method) {
         boolean mayBeOwn = body.callees().calledOn(call).isAny()
+                || mayBeElement(body, call, method.className())
                 || model.links().from(body.types().member()).stream()
                         .anyMatch(link -> link.callee().equals(method)
                                 && link.call().span().equals(call.span()));
@@ -148,6 +143,24 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
                 && body.typed().targets(call).isEmpty();
     }
 
+    /** A pipeline of library calls may yield any object that went into it, whatever type is guessed for its end. */
+    private boolean mayBeElement(MethodState body, Expression.Call call, String className) {
+        StaticType inferred = body.callees().calledOn(call);
+        return (inferred.guessed() || !inferred.isKnown())
+                && body.types()
+                        .syntax()
+                        .ingredients(body.typed().receiver(call))
+                        .anyMatch(each -> holds(body.typed().type(each), className));
+    }
+
+    private boolean holds(StaticType container, String className) {
+        CallGraph graph = model.graph();
+        return container.arguments().stream()
+                .anyMatch(each -> (graph.isApplication(each.name())
+                                && graph.module().isSubtype(className, each.name()))
+                        || holds(each, className));
+    }
+
     private void checkCallers(MethodState body, EpochDuties.Slot marked) {
         Member member = marked.method();
         CallGraph graph = model.graph();
@@ -156,24 +169,17 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
                         && graph.callers(member).isEmpty()
                 : FrameworkCalls.of(graph).isListener(member)
                         || graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean);
-        if (isCalledByContainer
-                || body.module()
-                        .hasSupertype(
-                                member.className(),
-                                type -> !graph.isApplication(type)
-                                        && Callbacks.runsFunction(
-                                                type, member.method().name()))) {
+        if (isCalledByContainer || EpochDuties.of(body.module()).hasUncheckedCallers(member)) {
             body.problems().add(Problem.hasUncheckedCallers(marked.parameter()));
         }
         // A module that is judged in another program, or not at all, may not have seen this implementation.
-        for (Member debtor : EpochDuties.of(body.module()).debtorsOf(member)) {
-            if (!contexts.isChecked(debtor)) {
+        for (Member debtor : EpochDuties.of(body.module()).callers()) {
+            if (!contexts.isChecked(debtor) && callsInto(graph.body(debtor), marked)) {
                 MethodState caller = new EpochResults(body.module())
                         .evaluate(debtor, Set.of())
                         .body();
                 caller.owed().stream()
-                        .filter(each -> each.duty().marked().equals(marked))
-                        .flatMap(each -> origin(caller, each).stream())
+                        .flatMap(each -> origin(caller, each, marked::equals).stream())
                         .forEach(source -> body.passEpoch(
                                 member.method().name(),
                                 marked.parameter().span(),
@@ -182,5 +188,10 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
                                         : source));
             }
         }
+    }
+
+    private boolean callsInto(TypedBody caller, EpochDuties.Slot marked) {
+        EpochDuties duties = EpochDuties.of(model.graph().module());
+        return caller.syntax().calls().stream().anyMatch(call -> duties.leadTo(duties.at(caller, call), marked::equals));
     }
 }

@@ -301,7 +301,7 @@ public final class PresentedEpochs {
                 .map(SqlUse.Bound::at);
         Stream<Span> owed = body.owed().stream()
                 .filter(each -> EpochResults.isGiven(each.source())
-                        && presents(each.duty().marked()))
+                        && EpochDuties.of(module).leadTo(each.duties(), this::presents))
                 .map(each -> each.argument().span());
         return Stream.concat(Stream.concat(passed, handed), Stream.concat(bound, owed));
     }

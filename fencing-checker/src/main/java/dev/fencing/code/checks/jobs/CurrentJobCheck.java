@@ -11,6 +11,7 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.execution.ProxyTracer;
+import dev.fencing.code.execution.Receivers;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.FencingRuntime;
@@ -32,9 +33,19 @@ import java.util.Set;
 
 /**
  * Reports {@code CurrentJob.execution().orElseThrow()} where a timer, a listener or a request reaches it without a job,
- * so that it always throws. Callers that are unknown are not reported.
+ * so that it throws. That is only a warning if a condition or another implementation may prevent it. Callers that are
+ * unknown are not reported.
  */
 record CurrentJobCheck(CallGraph graph) {
+
+    /**
+     * Code that leads to the call of {@code CurrentJob}.
+     *
+     * @param receiver the class that {@code this} must have for that, or empty
+     * @param isCertain whether the call always follows, once the member has reached that code
+     * @param isConditional whether the member may skip that code
+     */
+    private record Step(Member member, String receiver, boolean isCertain, boolean isConditional) {}
 
     void check(Member member, FileFindings findings) {
         TypedBody body = graph.body(member);
@@ -42,7 +53,7 @@ record CurrentJobCheck(CallGraph graph) {
             if (asksForJob(body, call)
                     && isRequired(body, call)
                     && runsAsItsCaller(body, call, Placements.of(graph).of(member, call))) {
-                startWithoutJob(member)
+                startWithoutJob(new Step(member, "", true, isConditional(body, call)))
                         .ifPresent(start ->
                                 findings.put(problem(call, start).in(member.in().file())));
             }
@@ -66,9 +77,11 @@ record CurrentJobCheck(CallGraph graph) {
                                 .isPresent());
     }
 
-    private Optional<Member> startWithoutJob(Member reader) {
-        Worklist<Member> pending = Worklist.of(List.of(reader));
-        for (Member member : pending) {
+    private Optional<Step> startWithoutJob(Step reader) {
+        Optional<Step> possible = Optional.empty();
+        Worklist<Step> pending = Worklist.of(List.of(reader));
+        for (Step step : pending) {
+            Member member = step.member();
             Start start = EntryPoints.of(graph).of(member).orElse(Start.UNKNOWN);
             if (start == Start.UNPROXIED || member.isCompiled() || providesForNoJob(graph.body(member))) {
                 continue;
@@ -76,7 +89,12 @@ record CurrentJobCheck(CallGraph graph) {
             if (start == Start.SCHEDULED
                     || start == Start.LISTENER
                     || (start != Start.JOB && isTimerOrHandler(member))) {
-                return Optional.of(member);
+                // No job runs this method, so its own conditions only decide when it throws.
+                if (step.isCertain()) {
+                    return Optional.of(step);
+                }
+                possible = possible.or(() -> Optional.of(step));
+                continue;
             }
             for (Links.Link link : Links.of(graph).to(member)) {
                 TypedBody caller = graph.body(link.caller());
@@ -86,11 +104,61 @@ record CurrentJobCheck(CallGraph graph) {
                                 .withoutProxy(link.caller(), caller.receiver(link.call()))
                                 .isEmpty();
                 if (link.certain() && !takesLease && runsAsItsCaller(caller, link.call(), link.places())) {
-                    pending.add(link.caller());
+                    new Receivers(graph)
+                            .narrow(link, step.receiver())
+                            .ifPresent(receiver -> pending.add(new Step(
+                                    link.caller(),
+                                    receiver,
+                                    step.isCertain()
+                                            && !step.isConditional()
+                                            && (!receiver.isEmpty() || hasOneTarget(link, step.receiver())),
+                                    isConditional(caller, link.call()))));
                 }
             }
         }
-        return Optional.empty();
+        return possible;
+    }
+
+    /** Whether a call runs no other method than the link's, and on no other class than the one that is needed. */
+    private boolean hasOneTarget(Links.Link link, String needed) {
+        TypedBody body = graph.body(link.caller());
+        // An event or a task is linked to the one method that it runs.
+        if (!body.targets(link.call()).contains(link.callee())) {
+            return true;
+        }
+        if (body.mayRunOther(link.call(), link.callee()::equals)) {
+            return false;
+        }
+        return needed.isEmpty()
+                || graph.withSubtypes(body.owner(link.call()))
+                        .allMatch(type -> graph.module().areRelated(type, needed));
+    }
+
+    /** Whether a branch or an earlier return may skip some code, as {@code if (dryRun) return;} does. */
+    private static boolean isConditional(TypedBody body, Expression code) {
+        BodySyntax syntax = body.syntax();
+        Object inner = code;
+        for (Object outer = syntax.container(inner).orElse(null);
+                outer != null;
+                inner = outer, outer = syntax.container(inner).orElse(null)) {
+            boolean branches = outer instanceof Statement.If
+                    || outer instanceof Statement.Choose
+                    || outer instanceof Expression.Conditional
+                    || outer instanceof Expression.Switch
+                    || (outer instanceof Expression.Operation test
+                            && Set.of("&&", "||").contains(test.operator()));
+            // The first child is the condition itself.
+            if (branches && BodySyntax.position(Trees.children(outer), inner) != 0) {
+                return true;
+            }
+        }
+        return syntax.nodes(Statement.class)
+                .anyMatch(each -> (each instanceof Statement.Return || each instanceof Statement.Leave)
+                        && each.span().end() <= code.span().start()
+                        && syntax.function(each)
+                                .filter(function -> !(function instanceof Expression closure)
+                                        || closure.span().contains(code.span()))
+                                .isPresent());
     }
 
     private boolean isTimerOrHandler(Member member) {
@@ -136,14 +204,17 @@ record CurrentJobCheck(CallGraph graph) {
                                 && (place != Placement.ELSEWHERE || isTask));
     }
 
-    private Problem problem(Expression.Call call, Member start) {
+    private Problem problem(Expression.Call call, Step step) {
+        Member start = step.member();
         boolean isRequest = graph.methodAnnotations(start).anyMatch(RequestHandlers::isHandler);
         boolean isListener = EntryPoints.of(graph).of(start).equals(Optional.of(Start.LISTENER));
         return new Problem(
-                        Rule.EpochNotFromClaim,
+                        step.isCertain() ? Rule.EpochNotFromClaim : Rule.UnverifiableEpoch,
                         call.span(),
                         PathMessages.name(start)
-                                + " reaches this code without a job, so there is no epoch, and it always throws.",
+                                + (step.isCertain()
+                                        ? " reaches this code without a job, so there is no epoch, and it always throws."
+                                        : " may reach this code without a job. There is no epoch then, and it throws."),
                         isRequest
                                 ? "Let the request call a @FencedJob method of another bean. Or give it a @NonJobWriter method that leaves the epoch column unchanged."
                                 : new JobAdvice(graph).takeLease(start, isListener))

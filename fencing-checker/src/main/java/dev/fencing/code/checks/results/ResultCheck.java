@@ -39,13 +39,21 @@ public final class ResultCheck {
                 analysis = testedWrites.analyse(body, code, calls);
             }
             List<Defect> own = List.copyOf(analysis.defects());
+            List<Defect> certain = own.isEmpty()
+                    ? own
+                    : calls.withoutGuesses()
+                            .map(known -> List.copyOf(testedWrites.analyse(body, code, known).defects()))
+                            .orElse(own);
             Stream.concat(own.stream(), calls.defectsInCallees().stream())
                     .filter(defect -> !(isDropped(defect) && last.isAt(body, defect.at())))
                     .filter(defect ->
                             !((isDropped(defect) || isCaught(defect) || (goesOn(defect) && own.contains(defect)))
                                     && work.isAssumedAbsent(
                                             describe(defect, body).rule(), body.file(), defect.at())))
-                    .map(defect -> describe(defect, body))
+                    .map(defect ->
+                            own.contains(defect) && certain.stream().noneMatch(each -> each.at().equals(defect.at()))
+                                    ? guessed(defect)
+                                    : describe(defect, body))
                     .forEach(problems::add);
             problems.addAll(testedWrites.check(body, analysis, calls));
             problems.addAll(analysis.throwsAnywhere() ? Retries.check(body, analysis::thrownIn) : List.of());
@@ -103,6 +111,14 @@ public final class ResultCheck {
                                 + "(), so the worker continues without its claim.",
                         "Let that exception reach the job: pass it on instead of recovering, and wait for the result of a task.");
         };
+    }
+
+    private static Problem guessed(Defect defect) {
+        return new Problem(
+                Rule.UnverifiableEpoch,
+                defect.at(),
+                "This code may call an implementation that writes under a claim, and would not stop if that write were rejected.",
+                "Give the receiver the type of its implementation, or stop the job if the write is rejected.");
     }
 
     private static String rethrow(Defect defect) {

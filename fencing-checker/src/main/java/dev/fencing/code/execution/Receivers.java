@@ -1,33 +1,34 @@
-package dev.fencing.code.paths;
+package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.ReceiverTypes;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Links.Link;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.Generics;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Keeps the class of the receiver along a path. If a base class calls an override on {@code this}, the override's
  * writes count only for the callers whose object may be of the override's class.
  */
-record Receivers(CallGraph graph) {
+public record Receivers(CallGraph graph) {
 
-    /** Returns a write as the caller sees it, or nothing if the class of the receiver rules it out. */
-    Optional<Reach> narrow(Link link, Reach reach) {
+    /**
+     * Returns the class that {@code this} must have in the caller for some code to be reached, or an empty string if
+     * any will do. Returns nothing if the class of the receiver rules the code out.
+     *
+     * @param inCallee the same for the callee
+     */
+    public Optional<String> narrow(Link link, String inCallee) {
         TypedBody body = graph.body(link.caller());
         String callee = link.callee().className();
         boolean isCall = body.targets(link.call()).contains(link.callee());
         List<Expression> objects = isCall ? List.of(body.receiver(link.call())) : tasks(body, link);
         if (objects.size() != 1) {
-            return Optional.of(reach.on(""));
+            return Optional.of("");
         }
         String own = link.caller().className();
         // In a nested or anonymous class, an unqualified call may be one of the enclosing object.
@@ -35,12 +36,12 @@ record Receivers(CallGraph graph) {
                 && (isSubtype(own, callee) || isSubtype(callee, own))
                 && !isInHeir(body, link.call(), callee);
         StaticType type = isOwn ? StaticType.of(own) : body.type(objects.get(0));
-        if ((!reach.receiver().isEmpty() && !mayBe(type, reach.receiver(), callee))
-                || (isCall && !isOwn && hasOtherArguments(type, callee))) {
+        if ((!inCallee.isEmpty() && !mayBe(type, inCallee, callee))
+                || (isCall && !isOwn && new ReceiverTypes(graph).hasOtherArguments(type, callee))) {
             return Optional.empty();
         }
-        String needed = reach.receiver().isEmpty() ? callee : reach.receiver();
-        return Optional.of(reach.on(isOwn && !needed.equals(own) && isSubtype(needed, own) ? needed : ""));
+        String needed = inCallee.isEmpty() ? callee : inCallee;
+        return Optional.of(isOwn && !needed.equals(own) && isSubtype(needed, own) ? needed : "");
     }
 
     /** Returns the objects that a call gives to a library, which then calls their method. */
@@ -62,30 +63,6 @@ record Receivers(CallGraph graph) {
                 .isPresent();
     }
 
-    /** A {@code Handler<String>} is no object of a class that implements {@code Handler<Long>}. */
-    private boolean hasOtherArguments(StaticType receiver, String callee) {
-        if (receiver.guessed()
-                || receiver.arguments().isEmpty()
-                || receiver.name().equals(callee)) {
-            return false;
-        }
-        List<StaticType> implemented = new Generics(graph.module()).arguments(StaticType.of(callee), receiver.name());
-        return IntStream.range(
-                        0, Math.min(implemented.size(), receiver.arguments().size()))
-                .anyMatch(i ->
-                        areUnrelated(implemented.get(i), receiver.arguments().get(i)));
-    }
-
-    private boolean areUnrelated(StaticType one, StaticType other) {
-        return Stream.of(one, other)
-                        .allMatch(each -> !each.isVariable()
-                                && !each.guessed()
-                                && (graph.isApplication(each.name()) || Containers.isValue(each.name())))
-                && !Names.simple(one.name()).equals(Names.simple(other.name()))
-                && !isSubtype(one.name(), other.name())
-                && !isSubtype(other.name(), one.name());
-    }
-
     /** An unqualified call of an enclosing class's method has a receiver that is unrelated to the callee. */
     private boolean mayBe(StaticType receiver, String needed, String callee) {
         return !receiver.isKnown()
@@ -95,7 +72,7 @@ record Receivers(CallGraph graph) {
     }
 
     private boolean haveCommonSubtype(String one, String other) {
-        return isSubtype(one, other) || graph.withSubtypes(other).anyMatch(each -> isSubtype(each, one));
+        return new ReceiverTypes(graph).haveCommonSubtype(one, other);
     }
 
     private boolean isSubtype(String type, String of) {

@@ -1,0 +1,54 @@
+package dev.fencing.code.calls;
+
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.resolve.Generics;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Decides whether the type of a receiver rules out a class. A type that is unknown or guessed rules out none. */
+public record ReceiverTypes(CallGraph graph) {
+
+    /** Whether an object of a type may have the methods of a class. */
+    public boolean mayBe(StaticType receiver, String className) {
+        // The subtypes of a library's type or a local class are not indexed.
+        if (receiver.guessed()
+                || !graph.isApplication(receiver.name())
+                || graph.module().type(className).isEmpty()) {
+            return true;
+        }
+        return haveCommonSubtype(receiver.name(), className) && !hasOtherArguments(receiver, className);
+    }
+
+    /** A {@code Handler<String>} is no object of a class that implements {@code Handler<Long>}. */
+    public boolean hasOtherArguments(StaticType receiver, String className) {
+        if (receiver.guessed()
+                || receiver.arguments().isEmpty()
+                || receiver.name().equals(className)) {
+            return false;
+        }
+        List<StaticType> implemented =
+                new Generics(graph.module()).arguments(StaticType.of(className), receiver.name());
+        return IntStream.range(
+                        0, Math.min(implemented.size(), receiver.arguments().size()))
+                .anyMatch(i ->
+                        areUnrelated(implemented.get(i), receiver.arguments().get(i)));
+    }
+
+    public boolean haveCommonSubtype(String one, String other) {
+        return graph.module().areRelated(one, other)
+                || graph.withSubtypes(other).anyMatch(each -> graph.module().isSubtype(each, one));
+    }
+
+    /** A wildcard is read as its bound, so a subtype or supertype may still fit. */
+    private boolean areUnrelated(StaticType one, StaticType other) {
+        return Stream.of(one, other)
+                        .allMatch(each -> !each.isVariable()
+                                && !each.guessed()
+                                && (graph.isApplication(each.name()) || Containers.isValue(each.name())))
+                && !Names.simple(one.name()).equals(Names.simple(other.name()))
+                && !graph.module().areRelated(one.name(), other.name());
+    }
+}
