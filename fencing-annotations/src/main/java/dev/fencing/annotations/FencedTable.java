@@ -88,6 +88,17 @@ public @interface FencedTable {
      */
     boolean oneJobPerRow() default false;
 
+    /**
+     * Lets requests write the table without a {@link NonJobWriter}. It needs {@link Fence#TRANSACTION}, and the table
+     * then has no guards.
+     *
+     * <p>The checks accept a write on a path that begins in a request's handler, holds no claim and stays in that
+     * request. Every other path through the same methods is checked as usual.
+     *
+     * <p>A job that is started over HTTP, as by a cron service, looks like a request. It still needs {@link FencedJob}.
+     */
+    boolean requestsMayWrite() default false;
+
     /** The only class whose {@link FencedWrite} methods may write the table. By default, any class may. */
     Class<?> repository() default void.class;
 

@@ -47,7 +47,8 @@ final class DeclarationMerge {
                 sequence,
                 repository,
                 one.fence(),
-                one.oneJobPerRow() || other.oneJobPerRow());
+                one.oneJobPerRow() || other.oneJobPerRow(),
+                one.requestsMayWrite() || other.requestsMayWrite());
     }
 
     private static ClaimTable mergeEqual(ClaimTable one, ClaimTable other) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param sequenceColumn the column that orders the writes of one execution, in lower case
  * @param repository the fully qualified name of the only class that may write the table
  * @param oneJobPerRow whether the user has declared that no two jobs write the same row
+ * @param requestsMayWrite whether requests write the table without an annotation; never with an epoch column
  */
 public record FencedTable(
         TableName name,
@@ -22,7 +23,8 @@ public record FencedTable(
         Optional<String> sequenceColumn,
         Optional<String> repository,
         Fence fence,
-        boolean oneJobPerRow) {
+        boolean oneJobPerRow,
+        boolean requestsMayWrite) {
 
     public FencedTable {
         if (fence == Fence.TRANSACTION) {
@@ -30,7 +32,21 @@ public record FencedTable(
             epochColumn = "";
             comparison = Comparison.STRICT;
             sequenceColumn = Optional.empty();
+        } else {
+            requestsMayWrite = false;
         }
+    }
+
+    /** Creates a table that requests may write only through a non-job writer. */
+    public FencedTable(
+            TableName name,
+            String epochColumn,
+            Comparison comparison,
+            Optional<String> sequenceColumn,
+            Optional<String> repository,
+            Fence fence,
+            boolean oneJobPerRow) {
+        this(name, epochColumn, comparison, sequenceColumn, repository, fence, oneJobPerRow, false);
     }
 
     /** Creates a table whose rows any job may write. */
@@ -59,11 +75,15 @@ public record FencedTable(
     }
 
     FencedTable named(TableName other) {
-        return new FencedTable(other, epochColumn, comparison, sequenceColumn, repository, fence, oneJobPerRow);
+        return new FencedTable(other, epochColumn, comparison, sequenceColumn, repository, fence, oneJobPerRow, requestsMayWrite);
     }
 
     FencedTable withOneJobPerRow() {
-        return new FencedTable(name, epochColumn, comparison, sequenceColumn, repository, fence, true);
+        return new FencedTable(name, epochColumn, comparison, sequenceColumn, repository, fence, true, requestsMayWrite);
+    }
+
+    FencedTable withRequests() {
+        return new FencedTable(name, epochColumn, comparison, sequenceColumn, repository, fence, oneJobPerRow, true);
     }
 
     /** The mechanism that rejects a stale write. */

@@ -31,6 +31,7 @@ public final class TableIndex {
     private static final int FIELDS = 7;
     private static final String TRANSACTION = "transaction";
     private static final String ONE_JOB = "one-job";
+    private static final String REQUESTS = "requests";
     private static final String QUOTED = "quoted";
     private static final String ENTITY = "entity";
     private static final String FENCED = "fenced";
@@ -62,6 +63,9 @@ public final class TableIndex {
                     table.repository().orElse(""));
             if (table.oneJobPerRow()) {
                 line(text, ONE_JOB, table.name());
+            }
+            if (table.requestsMayWrite()) {
+                line(text, REQUESTS, table.name());
             }
         }
         for (ClaimTable table : declarations.claims()) {
@@ -125,6 +129,7 @@ public final class TableIndex {
         Map<TableName, String> holders = new HashMap<>();
         Map<TableName, ClaimTable.LeaseKind> leases = new HashMap<>();
         Set<TableName> ofOneJob = new HashSet<>();
+        Set<TableName> withRequests = new HashSet<>();
         Set<TableName> withTicket = new HashSet<>();
         List<FencedTable> fenced = new ArrayList<>();
         List<ClaimTable> claims = new ArrayList<>();
@@ -168,6 +173,7 @@ public final class TableIndex {
                                     kind(fields.get(6), line)));
                 case TICKET -> withTicket.add(name);
                 case ONE_JOB -> ofOneJob.add(name);
+                case REQUESTS -> withRequests.add(name);
                 case EXPIRY -> leases.put(name, ClaimTable.LeaseKind.EXPIRY);
                 case HEARTBEAT -> leases.put(name, ClaimTable.LeaseKind.HEARTBEAT);
                 case HOLDER -> holders.put(name, fields.get(3));
@@ -177,6 +183,7 @@ public final class TableIndex {
             }
         }
         fenced.replaceAll(table -> ofOneJob.contains(table.name()) ? table.withOneJobPerRow() : table);
+        fenced.replaceAll(table -> withRequests.contains(table.name()) ? table.withRequests() : table);
         claims.replaceAll(table -> table.withKey(keys.getOrDefault(table.name(), List.of()))
                 .withTicket(withTicket.contains(table.name()))
                 .withHolder(Optional.ofNullable(holders.get(table.name())))

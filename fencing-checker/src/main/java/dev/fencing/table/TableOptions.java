@@ -18,7 +18,8 @@ import java.util.Set;
  * {@code inventory:writer_epoch:STRICT,app.report_line:writer_epoch:REENTRANT:writer_seq} and
  * {@code jobs:lease_epoch:status:claimed|running:lease_expires_at}.
  *
- * <p>A table that is fenced by transactions has no epoch column: {@code ledger:-:TRANSACTION}. A claim table may have
+ * <p>A table that is fenced by transactions has no epoch column: {@code ledger:-:TRANSACTION}, or
+ * {@code ledger:-:TRANSACTION:requestsMayWrite} if requests need no annotation. A claim table may have
  * no status column: {@code locks:epoch:-:-:held_until}. A ticket takes the place of the epoch column:
  * {@code jobs:ticket=lease_token}.
  *
@@ -44,6 +45,8 @@ public final class TableOptions {
 
     /** The value that javac's {@code -XepOpt:name} and Maven's {@code -Dname} pass for an option without a value. */
     private static final String NO_VALUE = "true";
+
+    private static final String REQUESTS = "requestsMayWrite";
 
     private static final String TICKET = "ticket=";
 
@@ -75,7 +78,7 @@ public final class TableOptions {
                     Spelling.of(
                             entry.fields().get(0),
                             entry.field(1).orElse(""),
-                            entry.field(3).orElse("")));
+                            entry.field(3).filter(field -> !admitsRequests(entry)).orElse("")));
         }
         List<ClaimTable> claims = new ArrayList<>();
         for (Entry written : entries(claimTables, new Kind(claimTablesName, CLAIM_FORM, 8))) {
@@ -103,11 +106,16 @@ public final class TableOptions {
                     "the epoch column is missing: write table:epochColumn:STRICT|REENTRANT or table:-:TRANSACTION");
         }
         if (entry.field(2).filter("TRANSACTION"::equalsIgnoreCase).isPresent()) {
-            if (entry.field(3).isPresent()) {
-                throw entry.invalid("a TRANSACTION table has no sequence column: write table:-:TRANSACTION");
+            if (entry.field(3).isPresent() && !admitsRequests(entry)) {
+                throw entry.invalid("a TRANSACTION table has no sequence column: write table:-:TRANSACTION or"
+                        + " table:-:TRANSACTION:" + REQUESTS);
             }
-            return new FencedTable(
+            FencedTable table = new FencedTable(
                     entry.table(), "", STRICT, Optional.empty(), Optional.empty(), FencedTable.Fence.TRANSACTION);
+            return admitsRequests(entry) ? table.withRequests() : table;
+        }
+        if (admitsRequests(entry)) {
+            throw entry.invalid(REQUESTS + " needs a fenced transaction: write table:-:TRANSACTION:" + REQUESTS);
         }
         return new FencedTable(
                 entry.table(),
@@ -115,6 +123,10 @@ public final class TableOptions {
                 entry.field(2).map(field -> comparison(entry, field)).orElse(STRICT),
                 entry.column(3),
                 Optional.empty());
+    }
+
+    private static boolean admitsRequests(Entry entry) {
+        return entry.field(3).filter(REQUESTS::equalsIgnoreCase).isPresent();
     }
 
     private static Comparison comparison(Entry entry, String field) {

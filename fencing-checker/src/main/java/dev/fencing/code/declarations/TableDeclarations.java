@@ -148,7 +148,17 @@ public final class TableDeclarations {
                 isConstant(annotation, "fence", "TRANSACTION")
                         ? FencedTable.Fence.TRANSACTION
                         : FencedTable.Fence.EPOCH,
-                Attribute.constants(annotation, "oneJobPerRow").contains("true"));
+                Attribute.constants(annotation, "oneJobPerRow").contains("true"),
+                admitsRequests(annotation));
+    }
+
+    /** Whether a {@code @FencedTable} has {@code requestsMayWrite}, although its fence does not allow that. */
+    public static boolean admitsRequestsInVain(Annotation annotation) {
+        return admitsRequests(annotation) && !isConstant(annotation, "fence", "TRANSACTION");
+    }
+
+    private static boolean admitsRequests(Annotation annotation) {
+        return Attribute.constants(annotation, "requestsMayWrite").contains("true");
     }
 
     private ClaimTable claim(Annotation annotation, Known in, TableName table) {
