@@ -50,7 +50,9 @@ public enum FixKind {
     /** As {@link #STOP_JOB}, for a result that nothing uses. */
     TEST_RESULT,
     /** A claim check must also require the held status. */
-    TEST_STATUS;
+    TEST_STATUS,
+    /** A request needs a non-job writer, or else its table needs {@code requestsMayWrite}. */
+    ADMIT_REQUESTS;
 
     public boolean stopsJob() {
         return this == STOP_JOB || this == TEST_RESULT;

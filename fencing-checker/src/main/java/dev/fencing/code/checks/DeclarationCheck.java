@@ -4,6 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.declarations.MappedTables;
+import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.EntityTables;
@@ -35,6 +36,7 @@ record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWr
                     .flatMap(method -> body.names().ours(method.annotations(), "ClaimStatement"))
                     .ifPresent(claim -> new Budget().attempt(() -> checkClaim(body, claim, findings)));
         }
+        checkRequests(file, findings);
         // Only the migrations and the other modules show whether a naming strategy explains the difference.
         if (View.of(module) == View.WHOLE_BUILD) {
             new Budget().attempt(() -> bodies.forEach(body -> checkMappedNames(body, findings)));
@@ -45,6 +47,16 @@ record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWr
                                         .in(file)));
             }
         }
+    }
+
+    private void checkRequests(SourceFile file, FileFindings findings) {
+        TableDeclarations.admittingRequestsInVain(module, file)
+                .forEach(declaration -> findings.put(new Problem(
+                                Rule.InvalidAllowance,
+                                declaration.span(),
+                                "requestsMayWrite needs Fence.TRANSACTION, because a request has no epoch for the predicate.",
+                                "Add fence = Fence.TRANSACTION. Or remove requestsMayWrite, and annotate the requests' writes with @NonJobWriter.")
+                        .in(file)));
     }
 
     /** A declared name may come from a naming strategy, but not if native SQL uses the name in the mapping. */

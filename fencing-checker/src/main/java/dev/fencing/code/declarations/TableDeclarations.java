@@ -79,6 +79,16 @@ public final class TableDeclarations {
                 .withEntities(found.entities);
     }
 
+    /** Returns the declarations in a file that have {@code requestsMayWrite}, although their fence rules that out. */
+    public static Stream<Annotation> admittingRequestsInVain(ProgramIndex module, SourceFile file) {
+        ClassMappings mapping = new ClassMappings(module);
+        return Stream.concat(
+                        mapping.declarations(file.packageAnnotations(), new Known(file, packageOf(file))),
+                        Known.in(file).stream()
+                                .flatMap(in -> mapping.declarations(in.type().annotations(), in)))
+                .filter(each -> admitsRequests(each) && !isConstant(each, "fence", "TRANSACTION"));
+    }
+
     private static TableDeclarations read(ProgramIndex module, Set<String> namesakes) {
         TableDeclarations found = new TableDeclarations(module, namesakes);
         for (SourceFile file : module.files()) {
@@ -150,11 +160,6 @@ public final class TableDeclarations {
                         : FencedTable.Fence.EPOCH,
                 Attribute.constants(annotation, "oneJobPerRow").contains("true"),
                 admitsRequests(annotation));
-    }
-
-    /** Whether a {@code @FencedTable} has {@code requestsMayWrite}, although its fence does not allow that. */
-    public static boolean admitsRequestsInVain(Annotation annotation) {
-        return admitsRequests(annotation) && !isConstant(annotation, "fence", "TRANSACTION");
     }
 
     private static boolean admitsRequests(Annotation annotation) {

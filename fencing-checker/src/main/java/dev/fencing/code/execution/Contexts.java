@@ -28,22 +28,26 @@ public final class Contexts {
      *
      * @param nonJobTables the tables of the nearest {@code @NonJobWriter} on this thread, each with its reason
      * @param foreign whether the path starts in another module, whose findings are not reported now
+     * @param inRequest whether it starts in one of the {@link Handlers}, stays on its thread and holds no claim
      */
-    public record Context(Start start, Map<TableName, String> nonJobTables, boolean foreign) {
+    public record Context(Start start, Map<TableName, String> nonJobTables, boolean foreign, boolean inRequest) {
 
         public boolean isFenced() {
             return start == Start.JOB || start == Start.ASSUMED;
         }
 
-        /** Returns the reason of the non-job writer that may write a table here. */
+        /** Returns the reason of the non-job writer or request that may write a table here. */
         public Optional<String> reason(FencedTable table) {
             return start.isBackground()
                     ? Optional.empty()
-                    : new WriteContext(false, false, nonJobTables).nonJobReason(table.name());
+                    : new WriteContext(false, false, nonJobTables).nonJobReason(table.name())
+                            .or(() -> inRequest && table.requestsMayWrite()
+                                    ? Optional.of("requests may write this table")
+                                    : Optional.empty());
         }
 
         private Context as(Start other) {
-            return new Context(other, Map.of(), foreign);
+            return new Context(other, Map.of(), foreign, false);
         }
     }
 
@@ -139,7 +143,7 @@ public final class Contexts {
     private Set<Context> reachingContexts(Member member) {
         Optional<Start> start = EntryPoints.of(graph).of(member);
         Set<Context> contexts = new HashSet<>();
-        start.ifPresent(each -> contexts.add(startingIn(member, each)));
+        start.ifPresent(each -> contexts.add(startingIn(member, each, Handlers.of(graph).contains(member))));
         // A job has its own lease, whoever calls it. JobStartCheck reports the calls that bypass its proxy.
         if (!start.equals(Optional.of(Start.JOB))) {
             Links.of(graph).to(member).forEach(link -> contexts.addAll(at(link)));
@@ -153,7 +157,7 @@ public final class Contexts {
             EntryPoints.of(graph)
                     .at(member, code, place)
                     .ifPresentOrElse(
-                            start -> contexts.add(startingIn(member, start)),
+                            start -> contexts.add(startingIn(member, start, false)),
                             () -> contexts.addAll(inherited(member, code, place)));
         }
         return contexts;
@@ -164,16 +168,25 @@ public final class Contexts {
                 JobCode.of(graph.module()).at(graph.body(member), code).map(Start::of);
         Map<TableName, String> declared = roles.nonJobTables(member);
         boolean leaves = placements.leavesThread(member, place);
+        boolean staysInRequest = !leaves
+                && !JobCode.of(graph.module()).hasClaim(member)
+                && (place != Placement.CARRIED || placements.isAtEndOfTransaction(member, code));
         return reaching.get(member).stream()
                 .map(context -> {
+                    boolean inRequest = context.inRequest() && staysInRequest;
                     if (context.isFenced()) {
                         return leaves ? context.as(Start.ESCAPED) : context;
                     } else if (inferred.isPresent()) {
-                        return startingIn(member, inferred.get());
+                        return startingIn(member, inferred.get(), false);
                     } else if (!declared.isEmpty()) {
-                        return new Context(context.start(), declared, context.foreign());
+                        return new Context(context.start(), declared, context.foreign(), inRequest);
                     }
-                    return leaves || place == Placement.CARRIED ? context.as(context.start()) : context;
+                    boolean outlastsWriter = leaves || place == Placement.CARRIED;
+                    return new Context(
+                            context.start(),
+                            outlastsWriter ? Map.of() : context.nonJobTables(),
+                            context.foreign(),
+                            inRequest);
                 })
                 .collect(Collectors.toSet());
     }
@@ -182,7 +195,7 @@ public final class Contexts {
         return roles.nonJobTables(member).isEmpty();
     }
 
-    private Context startingIn(Member member, Start start) {
-        return new Context(start, start == Start.JOB ? Map.of() : roles.nonJobTables(member), !isChecked(member));
+    private Context startingIn(Member member, Start start, boolean inRequest) {
+        return new Context(start, start == Start.JOB ? Map.of() : roles.nonJobTables(member), !isChecked(member), inRequest);
     }
 }

@@ -99,6 +99,19 @@ public final class Placements {
         return place == Placement.ELSEWHERE || (place == Placement.SEPARATE && isAsynchronous(member));
     }
 
+    /** Whether an edge or a write in the place {@code CARRIED} only waits for the commit, and is no carried task. */
+    public boolean isAtEndOfTransaction(Member member, Expression code) {
+        TypedBody body = graph.body(member);
+        // A call that itself runs in place leads to a listener of its event.
+        Expression registering = body.syntax()
+                .enclosingClosure(code)
+                .flatMap(body.syntax()::consumer)
+                .filter(call -> ThreadTransactions.runsAtEndOfTransaction(body.owner(call), call.name()))
+                .map(Expression.class::cast)
+                .orElse(code);
+        return !of(member, registering).contains(Placement.CARRIED);
+    }
+
     /** Whether some code is inside the callback of a job, however deeply. */
     boolean isInJobCallback(Member member, Expression code) {
         return graph.body(member)

@@ -10,7 +10,10 @@ public enum Start {
     UNCALLED,
     /** An entry point that is itself a {@code @NonJobWriter}. */
     NON_JOB,
+    /** Code that seems to run for a request. */
     REQUEST,
+    /** One of the {@link Handlers}, on a path to a table that requests may write. */
+    HANDLER,
     /** A listener whose event Spring may publish for an aggregate, or deliver on any thread. */
     EVENT,
     SCHEDULED,
@@ -49,7 +52,7 @@ public enum Start {
     public boolean isBackground() {
         return switch (this) {
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN, CLAIMED, UNPROXIED, ESCAPED, UNFENCED -> true;
-            case JOB, ASSUMED, UNCALLED, NON_JOB, REQUEST, EVENT, UNKNOWN -> false;
+            case JOB, ASSUMED, UNCALLED, NON_JOB, REQUEST, HANDLER, EVENT, UNKNOWN -> false;
         };
     }
 }

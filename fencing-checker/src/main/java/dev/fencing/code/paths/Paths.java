@@ -5,6 +5,7 @@ import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Handlers;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Links.Link;
@@ -201,6 +202,11 @@ public final class Paths {
     }
 
     private Optional<Start> entry(Member member, Reach reach) {
+        if (reach.table().requestsMayWrite()
+                && reach.staysWithCaller()
+                && Handlers.of(graph).contains(member)) {
+            return Optional.of(Start.HANDLER);
+        }
         return EntryPoints.of(graph)
                 .of(member)
                 .map(start -> start == Start.UNKNOWN && writers.coverEveryHeir(member, reach) ? Start.NON_JOB : start);
@@ -289,7 +295,7 @@ public final class Paths {
         if (Placements.of(graph).leavesThread(member, place)) {
             reach = reach.beyondWriters().offJobConnection();
         } else if (place == Placement.CARRIED) {
-            reach = reach.beyondWriters();
+            reach = Placements.of(graph).isAtEndOfTransaction(member, at) ? reach.afterCommit() : reach.beyondWriters();
         }
         if (inferred.isPresent() && !contexts.isFenced(member, at)) {
             return new PathStep(member, at, reach, inferred.map(Start::of), next);

@@ -35,6 +35,8 @@ public record Reach(
         DECLARED,
         /** One does that says that a stale write does no harm. */
         BACKGROUND,
+        /** None does, and one around the caller has returned by then. But the write is still on the caller's thread. */
+        AFTER_COMMIT,
         /** None does, and one around the caller would not apply. */
         IMPOSSIBLE
     }
@@ -74,6 +76,7 @@ public record Reach(
             case JOB -> acceptedIf(fenced);
             // The transaction that is passed in may be one that Spring does not manage, and that a template ignores.
             case ASSUMED -> acceptedIf(fenced && managed);
+            case HANDLER -> acceptedIf(staysWithCaller());
             case NON_JOB, REQUEST, EVENT -> acceptedIf(isCovered());
             case SHUTDOWN -> acceptedIf(isCovered() && table.hasEpochColumn());
             case UNKNOWN -> isCovered() && !table.hasEpochColumn() ? Verdict.UNKNOWN : acceptedIf(isCovered());
@@ -84,6 +87,11 @@ public record Reach(
 
     public boolean isCovered() {
         return cover == Cover.DECLARED || cover == Cover.BACKGROUND;
+    }
+
+    /** Whether the write is on the caller's thread, and no code on the way holds a claim. */
+    public boolean staysWithCaller() {
+        return cover == Cover.NONE || cover == Cover.AFTER_COMMIT;
     }
 
     /** Whether nothing around the caller can make the write acceptable. */
@@ -119,7 +127,12 @@ public record Reach(
 
     /** Returns the write as seen from where the scope of a non-job writer does not extend to it. */
     Reach beyondWriters() {
-        return cover == Cover.NONE ? with(Cover.IMPOSSIBLE) : this;
+        return staysWithCaller() ? with(Cover.IMPOSSIBLE) : this;
+    }
+
+    /** The same for code at the end of the caller's transaction. Only a request tells that from another thread. */
+    Reach afterCommit() {
+        return table.requestsMayWrite() && staysWithCaller() ? with(Cover.AFTER_COMMIT) : beyondWriters();
     }
 
     Reach withJobConnection() {

@@ -200,7 +200,7 @@ public final class PathFixes {
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN ->
                 startJob(route)
                         + (messages.handOff(chain.subList(1, chain.size())).isPresent() ? " " + stay(chain) : "");
-            case NON_JOB, REQUEST, EVENT -> Names.capitalize(declare(route, chain, false));
+            case NON_JOB, REQUEST, HANDLER, EVENT -> Names.capitalize(declare(route, chain, false));
             case UNCALLED -> messages.isOnOtherPool(chain) ? USE_POOL : startJob(route);
             case UNKNOWN -> ofUnknown(route, chain);
         };

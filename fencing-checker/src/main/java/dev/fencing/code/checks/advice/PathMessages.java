@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements;
@@ -14,6 +15,7 @@ import dev.fencing.code.paths.Reach.Cover;
 import dev.fencing.code.paths.ReportedPath;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.View;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -46,6 +48,22 @@ public record PathMessages(CallGraph graph) {
                 + (entryPoints > 1 ? " " + entryPoints + " entry points lead here." : "");
     }
 
+    /** Returns a sentence after a space if all paths begin in unused code, for which no annotation is the right fix. */
+    public String ifUnused(List<ReportedPath> routes) {
+        List<Member> first = routes.stream().map(each -> each.first().member()).distinct().toList();
+        if (routes.stream().anyMatch(each -> each.foreign() || each.start().isBackground())
+                || !first.stream().allMatch(this::isUnused)) {
+            return "";
+        }
+        return " Nothing calls " + (first.size() == 1 ? name(first.get(0)) : "any of them")
+                + (View.of(graph.module()) == View.WHOLE_BUILD ? " in this build." : " in this module.");
+    }
+
+    private boolean isUnused(Member member) {
+        EntryPoints entries = EntryPoints.of(graph);
+        return !member.isConstructor() && entries.isUncalled(member) && !entries.mayBeJob(member) && !entries.mayHaveUnseenCaller(member) && !member.method().name().equals("main");
+    }
+
     /** Returns the name of a member as messages show it, such as {@code Stock.reserve}. */
     public static String name(Member member) {
         return KotlinLibrary.sourceName(CodeSummaries.fullName(member));
@@ -62,7 +80,7 @@ public record PathMessages(CallGraph graph) {
             case ASSUMED -> "method that takes a fenced transaction";
             case UNCALLED -> "@FencedWrite method without a caller in this module";
             case NON_JOB -> "non-job writer";
-            case REQUEST -> "request handler";
+            case REQUEST, HANDLER -> "request handler";
             case EVENT -> "event listener";
             case SCHEDULED -> "scheduled job";
             case LISTENER -> "message listener";
@@ -168,7 +186,7 @@ public record PathMessages(CallGraph graph) {
             case CLAIMED, ASSUMED -> "under a claim, but not in a fenced job or transaction";
             case UNPROXIED, UNFENCED, UNCALLED -> "in " + a;
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN -> "in " + a + " that has no lease";
-            case NON_JOB, REQUEST, EVENT ->
+            case NON_JOB, REQUEST, HANDLER, EVENT ->
                 route.start() == Start.NON_JOB && reach.cover() == Cover.NONE
                         ? "in a @NonJobWriter for other tables"
                         : "for " + a + ", outside a @NonJobWriter";

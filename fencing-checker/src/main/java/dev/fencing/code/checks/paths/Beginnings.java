@@ -131,7 +131,7 @@ final class Beginnings {
 
     private boolean mayBeJob(Member member, Start start) {
         return switch (start) {
-            case REQUEST, EVENT, NON_JOB, UNCALLED, ASSUMED -> false;
+            case REQUEST, HANDLER, EVENT, NON_JOB, UNCALLED, ASSUMED -> false;
             case UNKNOWN -> EntryPoints.of(graph).mayBeJob(member);
             case ESCAPED ->
                 EntryPoints.of(graph)

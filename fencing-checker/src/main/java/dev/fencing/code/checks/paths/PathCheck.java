@@ -14,6 +14,7 @@ import dev.fencing.code.commit.goals.CheckedWrites;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.Contexts.Context;
+import dev.fencing.code.execution.Handlers;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.PathStep;
@@ -275,10 +276,21 @@ public final class PathCheck {
                 .map(entry -> List.of(entry.first().type(), entry.first().member()))
                 .distinct()
                 .count();
-        return at.saying(
-                        messages.message(route, chain(route), subject, entryPoints),
+        Finding finding = at.saying(
+                        messages.message(route, chain(route), subject, entryPoints) + messages.ifUnused(routes),
                         forOwnWorker(route).orElseGet(() -> fix(routes)))
                 .along(evidence);
+        return routes.stream().anyMatch(this::needsOnlyAttribute) ? finding.fixedBy(FixKind.ADMIT_REQUESTS) : finding;
+    }
+
+    /** Whether {@code requestsMayWrite} on the table would accept a path. */
+    private boolean needsOnlyAttribute(ReportedPath route) {
+        PathStep first = route.first();
+        return !first.reach().table().hasEpochColumn()
+                && !first.reach().table().requestsMayWrite()
+                && first.reach().staysWithCaller()
+                && first.start().isEmpty()
+                && Handlers.of(graph).contains(first.member());
     }
 
     /** The worker of a claim table needs a claim check and no lease, even if other jobs use the runtime. */
@@ -442,6 +454,6 @@ public final class PathCheck {
                 allowed ? EntryPoint.Status.ALLOWED : status,
                 step.member().in().file().path(),
                 step.member().method().span().start(),
-                path.start() == Start.REQUEST);
+                path.start() == Start.REQUEST || path.start() == Start.HANDLER);
     }
 }

@@ -12,10 +12,12 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Indirection;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides, for all rules of claim tables, what javac leaves to the plugin in a build with several modules. A finding
+ * Decides, for requests and for all rules of claim tables, what javac leaves to the plugin in a build with several modules. A finding
  * stands if it needs no other code, or if one way to it is wholly in view.
  *
  * <pre>{@code
@@ -56,7 +58,9 @@ public final class OtherModules {
     /** Whether a body, a mapper file or a caller that javac cannot read may show the code to be correct. */
     public boolean mayRefute(Finding advised, SourceFile file) {
         Finding finding = asChecked(advised);
-        if (!usesOwnClaims()) {
+        if (mayBeOfRequests(finding)) {
+            return true;
+        } else if (!usesOwnClaims()) {
             return false;
         } else if (needsPlugin(finding)) {
             return true;
@@ -88,6 +92,17 @@ public final class OtherModules {
                 .filter(each -> each.rule() == advised.rule() && each.start() == advised.start())
                 .findFirst()
                 .orElse(advised);
+    }
+
+    /** A method without a caller in this module may be one that only the handlers of a later module call. */
+    private boolean mayBeOfRequests(Finding finding) {
+        List<CallPaths.Entry> entries = finding.paths().map(CallPaths::entries).orElse(List.of());
+        return finding.table()
+                        .flatMap(table -> tables.fenced(Names.table(table)))
+                        .filter(FencedTable::requestsMayWrite)
+                        .isPresent()
+                && !entries.isEmpty()
+                && entries.stream().allMatch(each -> each.uncalled() && each.origin() != CallPaths.Origin.JOB);
     }
 
     static boolean needsPlugin(Finding finding) {

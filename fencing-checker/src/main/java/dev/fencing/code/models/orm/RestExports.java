@@ -86,6 +86,7 @@ public record RestExports(ProgramIndex module, FencedEntities entities) {
             }
         }
         return written.entrySet().stream()
+                .filter(each -> !each.getKey().requestsMayWrite())
                 .map(each -> new Problem(
                                 Rule.UnfencedWrite,
                                 at,

@@ -1,0 +1,99 @@
+package dev.fencing.code.execution;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.HandlerNames;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the methods that a framework calls only to handle a request. A path from there may write a table with
+ * {@code requestsMayWrite}, so a mistake here would hide a job. {@link Start#REQUEST} is wider, because it accepts no
+ * write by itself.
+ */
+public final class Handlers {
+
+    private static final Set<Start> MAY_HANDLE = Set.of(Start.REQUEST, Start.NON_JOB, Start.UNKNOWN);
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Map<Member, Boolean> known = new HashMap<>();
+
+    private Handlers(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+    }
+
+    public static Handlers of(CallGraph graph) {
+        return graph.module().shared(Handlers.class, "", () -> new Handlers(graph));
+    }
+
+    public boolean contains(Member member) {
+        return known.computeIfAbsent(member, this::isHandler);
+    }
+
+    private boolean isHandler(Member member) {
+        EntryPoints entries = EntryPoints.of(graph);
+        if (!member.hasBody() || entries.of(member).filter(MAY_HANDLE::contains).isEmpty()) {
+            return false;
+        }
+        Set<String> annotations = withMetaAnnotations(graph.withOverridden(member)
+                .flatMap(each -> names(each.in(), each.method().annotations()))
+                .toList());
+        // A timer or a listener may have a mapping too.
+        if (annotations.stream().anyMatch(Handlers::suggestsOtherCaller)) {
+            return false;
+        }
+        // A library calls this override. Only a request shows that it does not do so for a job, as for run().
+        if (entries.isCallback(member)) {
+            return module.methods().callee(member).parameterTypes().stream()
+                    .flatMap(module.names(member.in().file())::possible)
+                    .anyMatch(HandlerNames::isRequest);
+        }
+        // The fallback of an HTTP client inherits the mappings of its interface, but is no controller.
+        return annotations.stream().anyMatch(HandlerNames::handlesInAnyClass)
+                || (annotations.stream().anyMatch(HandlerNames::handlesInController)
+                        && isController(member.className()));
+    }
+
+    private static boolean suggestsOtherCaller(String annotation) {
+        String name = Names.simple(annotation);
+        return !HandlerNames.handlesInController(annotation)
+                && (BackgroundWork.isSchedule(name)
+                        || BackgroundWork.isListener(name)
+                        || BackgroundWork.isShutdown(name)
+                        || BackgroundWork.suggestsEntryPoint(name));
+    }
+
+    /** A controller may inherit its annotation, or its handlers. */
+    private boolean isController(String className) {
+        List<String> annotations = graph.withSubtypes(className)
+                .flatMap(graph::applicationTypes)
+                .flatMap(in -> names(in, in.type().annotations()))
+                .toList();
+        return withMetaAnnotations(annotations).stream().anyMatch(HandlerNames::isController);
+    }
+
+    private Set<String> withMetaAnnotations(Collection<String> annotations) {
+        return Worklist.closure(
+                annotations,
+                name -> module.signature(name).stream()
+                        .flatMap(in -> names(in, in.type().annotations())));
+    }
+
+    private Stream<String> names(Known in, List<Annotation> annotations) {
+        return annotations.stream()
+                .map(each -> module.qualified(each.type(), in))
+                .flatMap(module.names(in.file())::possible);
+    }
+}
