@@ -1,6 +1,7 @@
 package dev.fencing.code;
 
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.commit.goals.TransactionProofs;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.WriteClassifier;
@@ -37,7 +38,8 @@ record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
                 sql.module(),
                 new WriteClassifier(sql.module().sql(), new UpdateCountRules(tables), new UpdateCountRules(entities)),
                 sql::of,
-                sql::uses);
+                sql::uses,
+                (own, table) -> new MethodWrites(sql, own).assignedByJobs(table));
         return new MethodAnalyses(summaries, TransactionProofs.of(tables, entities, summaries, sql));
     }
 }

@@ -30,7 +30,6 @@ import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +62,7 @@ record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, Lis
 
     /** Returns the row whose refusal a call reports, if there is only one. */
     Optional<Row> written(MethodState body, Expression.Call call, Set<Member> visited) {
-        if (!body.executedBy(call).isEmpty()) {
+        if (!statements(body, call).isEmpty()) {
             return executed(body, call).flatMap(this::written);
         }
         TypedBody caller = graph.body(body.types().member());
@@ -74,7 +73,7 @@ record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, Lis
 
     /** Returns the row that a library, a mapper or a repository looks for in this call. */
     Optional<Search> searched(MethodState body, Expression.Call call) {
-        if (!body.executedBy(call).isEmpty()) {
+        if (!statements(body, call).isEmpty()) {
             Operation.Outcome outcome = body.executedBy(call).get(0).outcome();
             return executed(body, call)
                     .flatMap(query -> searched(query, output -> NoRow.ofLibrary(body.types(), call, outcome, output)));
@@ -213,9 +212,12 @@ record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, Lis
     }
 
     private Optional<Bound> executed(MethodState body, Expression call) {
-        return only(
-                body.types().member(),
-                body.executedBy(call).stream().map(MethodState.Execution::use).toList());
+        return only(body.types().member(), statements(body, call));
+    }
+
+    /** Any string that is passed to a method which returns a count is recorded as executed, even a status. */
+    private static List<SqlUse> statements(MethodState body, Expression call) {
+        return new ClaimValues(body).executedBy(call);
     }
 
     private Optional<Entity> entity(SelectedRows rows, Bound statement) {
@@ -252,9 +254,7 @@ record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, Lis
                 .flatMap(this::attributes)
                 .filter(each -> each.name().equalsIgnoreCase(name))
                 .findFirst()
-                .map(each -> Entities.of(graph.module())
-                        .column(each.owner(), each.name())
-                        .toLowerCase(Locale.ROOT))
+                .map(each -> each.column(graph.module()))
                 .orElse(name);
     }
 

@@ -35,11 +35,13 @@ import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.StatementKinds;
+import dev.fencing.table.TableName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -55,6 +57,8 @@ public final class MethodSummaries {
     private final WriteClassifier sql;
     private final Function<Callee, List<ParsedSql>> declaredSql;
     private final Function<Callee, List<SqlUse>> declaredUses;
+    private final BiFunction<MethodSummaries, TableName, Set<String>> assignedByJobs;
+    private final Map<TableName, Optional<Set<String>>> assigned = new HashMap<>();
     private final Map<Callee, Optional<MethodState>> bodies = new HashMap<>();
     private final Fixpoint<Callee, RejectionSummary> rejections =
             new Fixpoint<>(key -> Set.of(Budget.separately(() -> summarize(key)).orElseGet(() -> declared(key))));
@@ -75,7 +79,9 @@ public final class MethodSummaries {
             ProgramIndex module,
             WriteClassifier sql,
             Function<Callee, List<ParsedSql>> declaredSql,
-            Function<Callee, List<SqlUse>> declaredUses) {
+            Function<Callee, List<SqlUse>> declaredUses,
+            BiFunction<MethodSummaries, TableName, Set<String>> assignedByJobs) {
+        this.assignedByJobs = assignedByJobs;
         this.declaredUses = declaredUses;
         this.declaredSql = declaredSql;
         this.module = module;
@@ -84,6 +90,11 @@ public final class MethodSummaries {
 
     public WriteClassifier sql() {
         return sql;
+    }
+
+    /** Returns the columns that the fenced writes of a table assign; empty if the search runs out of steps. */
+    public Optional<Set<String>> assignedByJobs(TableName table) {
+        return assigned.computeIfAbsent(table, key -> Budget.separately(() -> assignedByJobs.apply(this, table)));
     }
 
     public RowSearches searchesIn(MethodState body) {

@@ -10,6 +10,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,8 @@ import java.util.Set;
  * }</pre>
  *
  * <p>A row that has refused a write exists. A later query finds it if it requires nothing but some of the write's own
- * equalities. So the other branch is that of a missing row, after which the job may go on.
+ * equalities, on columns that no job changes. So the other branch is that of a missing row, after which the job may go
+ * on.
  */
 record RowLookups(CallRows rows) {
 
@@ -66,8 +68,17 @@ record RowLookups(CallRows rows) {
                         && follows(body, write, found)
                         && rows.written(body, write, new HashSet<>())
                                 .filter(found.row()::includes)
-                                .isPresent())
+                                .isPresent()
+                        && staysVisible(found.row()))
                 .map(found -> found.value() == Value.TRUE);
+    }
+
+    /** With {@code state = 'open'}, a query would miss exactly the rows that the successor has closed. */
+    private boolean staysVisible(CallRows.Row row) {
+        return rows.summaries()
+                .assignedByJobs(row.table())
+                .filter(assigned -> Collections.disjoint(assigned, row.key().keySet()))
+                .isPresent();
     }
 
     /** Whether the query runs after the write, in the same iteration, and with unchanged values. */

@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.entities;
 
-import dev.fencing.budget.Budget;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -13,10 +12,8 @@ import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.NewRows;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
@@ -29,14 +26,10 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -237,10 +230,9 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
 
     /** Returns the attributes that both a job and Hibernate's update write. */
     private List<String> undoneBySave(Entity entity, FencedTable table) {
-        Set<String> assigned = Budget.separately(() -> assignedByJobs(table)).orElse(Set.of());
+        Set<String> assigned = writes.summaries().assignedByJobs(table.name()).orElse(Set.of());
         List<Attribute> written = new ArrayList<>(orm.entities().attributes(entity).stream()
-                .filter(each -> Stream.of(each.name(), Entities.of(module()).column(each.owner(), each.name()))
-                        .anyMatch(name -> assigned.contains(name.toLowerCase(Locale.ROOT))))
+                .filter(each -> assigned.contains(each.column(module())))
                 .toList());
         // If the job raises the version, the request fails instead. Hibernate raises it for a locked load.
         Optional<Attribute> version = orm.entities().version(entity);
@@ -260,33 +252,6 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    /** Returns the columns, and for JPQL the attributes, that the fenced writes of a table assign. */
-    private Set<String> assignedByJobs(FencedTable table) {
-        return orm.graph()
-                .inFilesWith("FencedWrite")
-                .filter(member -> new Roles(module()).fencedWrite(member).isPresent())
-                .flatMap(member -> writes.reachedFrom(module().methods().callee(member)).stream())
-                .distinct()
-                .flatMap(writes::in)
-                .filter(found -> orm.entities().fenced(found.tables()).contains(table))
-                .flatMap(found -> assignments(found.write()).stream())
-                .map(each -> each.column().toLowerCase(Locale.ROOT))
-                .collect(Collectors.toSet());
-    }
-
-    private static List<Assignment> assignments(Write write) {
-        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {
-            return upsert.assignments();
-        } else if (write instanceof Write.Merge merge) {
-            return merge.branches().stream()
-                    .flatMap(each -> each instanceof Write.Branch.Updates updates
-                            ? updates.assignments().stream()
-                            : Stream.empty())
-                    .toList();
-        }
-        return write instanceof Write.Update update ? update.assignments() : List.of();
     }
 
     private ProgramIndex module() {

@@ -1,24 +1,37 @@
 package dev.fencing.code.checks.file;
 
 import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
+import dev.fencing.write.Assignment;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the statements by which a method and its callees write. It serves warnings, and proves nothing. */
+/** Finds the statements by which a method and its callees write. It may miss some, so it proves nothing. */
 public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
 
     /** A write. {@code tables} has the names that its target may have, and is empty if that is computed. */
-    public record Found(Write write, List<TableName> tables) {}
+    public record Found(Write write, List<TableName> tables) {
+        public boolean mayWrite(TableName table) {
+            return tables.isEmpty() || tables.stream().anyMatch(table::matches);
+        }
+    }
 
     /** Returns a method and those that it reaches by calls. */
     public Set<Callee> reachedFrom(Callee method) {
@@ -28,14 +41,73 @@ public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
 
     /** Returns the writes of the method itself, in its body, its annotations or its mapper file. */
     public Stream<Found> in(Callee method) {
+        return uses(method).flatMap(this::in);
+    }
+
+    /** Returns the statements of the method itself. */
+    public Stream<SqlUse> uses(Callee method) {
         Stream<SqlUse> inBody = summaries.bodies(method).stream().flatMap(body -> body.uses().stream());
-        return Stream.concat(declared.uses(method).stream(), inBody).flatMap(this::in);
+        return Stream.concat(declared.uses(method).stream(), inBody);
     }
 
     public Stream<Found> in(SqlUse use) {
         return declared.texts(use)
                 .flatMap(sql -> sql.writes().stream())
                 .map(write -> new Found(write, tablesOf(write, use)));
+    }
+
+    /** Returns the columns that the fenced writes of a table assign. */
+    public Set<String> assignedByJobs(TableName table) {
+        ProgramIndex module = declared.module();
+        CallGraph graph = CallGraph.of(module);
+        Stream<Found> ofMethods = graph.inFilesWith("FencedWrite")
+                .map(module.methods()::callee)
+                .filter(Callee::isFencedWrite)
+                .flatMap(method -> reachedFrom(method).stream())
+                .distinct()
+                .flatMap(this::in);
+        return Stream.concat(
+                        ofMethods,
+                        graph.inFilesWith("FencedStatement").map(graph::body).flatMap(this::declaredIn))
+                .filter(found -> found.mayWrite(table))
+                .flatMap(found -> assigned(found, table))
+                .collect(Collectors.toSet());
+    }
+
+    /** The runtime's statements need no {@code @FencedWrite} where they are executed. */
+    private Stream<Found> declaredIn(TypedBody body) {
+        return body.syntax().calls().stream()
+                .filter(call -> body.owner(call).equals(FencingRuntime.STATEMENT))
+                .flatMap(call -> call.arguments().stream().limit(1))
+                .flatMap(sql -> declared.module().strings(sql, body.member().in()).stream())
+                .flatMap(sql -> declared.module().sql().parse(SqlText.of(sql)).writes().stream())
+                .map(write -> new Found(write, Target.tableOf(write).stream().toList()));
+    }
+
+    /** Returns the columns that a write assigns. JPQL names an attribute, so that stands for its column too. */
+    public Stream<String> assigned(Found found, TableName table) {
+        List<String> names =
+                assignments(found.write()).stream().map(Assignment::column).toList();
+        ProgramIndex module = declared.module();
+        Stream<String> mapped = Entities.of(module).all().stream()
+                .filter(entity -> entity.rows().stream().anyMatch(table::matches))
+                .flatMap(entity -> module.hierarchy(entity.in()).stream().flatMap(Known::fields))
+                .filter(field -> names.stream().anyMatch(field.field().name()::equalsIgnoreCase))
+                .map(field -> Attribute.of(module, field).column(module));
+        return Stream.concat(names.stream(), mapped);
+    }
+
+    private static List<Assignment> assignments(Write write) {
+        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {
+            return upsert.assignments();
+        } else if (write instanceof Write.Merge merge) {
+            return merge.branches().stream()
+                    .flatMap(each -> each instanceof Write.Branch.Updates updates
+                            ? updates.assignments().stream()
+                            : Stream.empty())
+                    .toList();
+        }
+        return write instanceof Write.Update update ? update.assignments() : List.of();
     }
 
     private List<TableName> tablesOf(Write write, SqlUse use) {

@@ -10,6 +10,7 @@ import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -71,6 +72,11 @@ public record Attribute(
         return annotation.values().keySet().stream()
                 .flatMap(element -> constants(annotation, element).stream())
                 .toList();
+    }
+
+    /** Returns the name of its column, in lower case. */
+    public String column(ProgramIndex module) {
+        return Entities.of(module).column(owner, name).toLowerCase(Locale.ROOT);
     }
 
     public Optional<Annotation> annotation(String simpleName) {
