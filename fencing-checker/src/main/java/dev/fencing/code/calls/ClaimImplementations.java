@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /** Finds the code that implements a {@code @ClaimStatement} method. Callers believe its result too. */
 public final class ClaimImplementations {
 
-    /** An overriding method or a lambda, with the expressions that it returns. */
-    public record Implementation(Member claim, Span code, List<Expression> results) {}
+    /** An overriding method, or a lambda in {@code holder}, with the expressions that it returns. */
+    public record Implementation(Member claim, Member holder, Span code, List<Expression> results) {}
 
     private final Map<String, List<Implementation>> byFile = new HashMap<>();
 
@@ -35,20 +35,20 @@ public final class ClaimImplementations {
                             graph.subtypes(claim.className()).flatMap(type -> graph.selected(type, declared).stream()))
                     .distinct()
                     .filter(each -> !module.methods().callee(each).claims())
-                    .forEach(each -> add(
+                    .forEach(each -> add(new Implementation(
+                            claim,
                             each,
-                            new Implementation(
-                                    claim,
-                                    each.method().span(),
-                                    graph.results(each).map(Mention::at).toList())));
+                            each.method().span(),
+                            graph.results(each).map(Mention::at).toList())));
             for (Mention lambda :
                     claim.hasBody() ? List.<Mention>of() : Lambdas.of(module).implementing(claim.className())) {
                 TypedBody body = graph.body(lambda.member());
                 if (new LambdaParameters(body.types()).implemented(lambda.at()).equals(Optional.of(declared))) {
-                    add(
+                    add(new Implementation(
+                            claim,
                             lambda.member(),
-                            new Implementation(
-                                    claim, lambda.at().span(), body.syntax().results(lambda.at())));
+                            lambda.at().span(),
+                            body.syntax().results(lambda.at())));
                 }
             }
         }
@@ -60,8 +60,8 @@ public final class ClaimImplementations {
                 .getOrDefault(file.path(), List.of());
     }
 
-    private void add(Member holder, Implementation found) {
-        byFile.computeIfAbsent(holder.in().file().path(), key -> new ArrayList<>())
+    private void add(Implementation found) {
+        byFile.computeIfAbsent(found.holder().in().file().path(), key -> new ArrayList<>())
                 .add(found);
     }
 }

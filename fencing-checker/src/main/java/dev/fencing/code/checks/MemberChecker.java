@@ -36,6 +36,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.context.Provenance;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Expansion;
@@ -106,6 +107,8 @@ final class MemberChecker {
         EpochCheck.check(
                 body,
                 Stream.concat(passed.stream(), duties.unproved(body, passed).stream())
+                        .filter(each -> !(each.source() instanceof Provenance.Other
+                                && claimMethods.isIssuedInMemory(body.file(), each.at())))
                         .filter(each -> !UntracedEpoch.isAssumed(
                                 each.source(),
                                 body.file(),

@@ -3,10 +3,7 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.code.calls.ClaimImplementations;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ExternalEffects;
 import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
@@ -16,13 +13,11 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimValues;
-import dev.fencing.code.summary.InputReads;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
@@ -30,13 +25,13 @@ import dev.fencing.mapper.MapperSql;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.SqlText;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.text.Expansion;
 import dev.fencing.write.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Checks a {@code @ClaimStatement} method, whose result is trusted as an epoch: it must claim, and return its own
@@ -125,59 +120,63 @@ public final class ClaimMethodCheck {
             return;
         }
         Member claim = found.claim();
-        boolean mayClaim;
+        String subject = "This implementation of " + claim.method().name();
         if (module.methods().externalArbiter(claim).isPresent()) {
             // ClaimCalls judges the result of a method that overrides the claim itself.
-            mayClaim = body.place().claims() || !returnsClock(body, found);
+            if (!body.place().claims() && new ClaimSubstitute(body, found, summaries).returnsClock(false)) {
+                reportNoClaim(body, code, subject);
+            }
         } else if (body.code().isEmpty()) {
-            mayClaim = hasClaimingSql(module.methods().callee(whole.orElseThrow()));
-        } else {
-            mayClaim = found.results().stream()
-                            .allMatch(
-                                    each -> isNoJob(body, body.types().syntax().inlined(each)))
-                    || mayClaim(body)
-                    || body.calls().entrySet().stream()
-                            .anyMatch(call -> code.contains(call.getKey().span())
-                                    && call.getValue().callee().filter(claiming).isPresent());
-        }
-        if (!mayClaim
-                && whole.filter(each -> keepsJobsInMemory(body, each, found)).isPresent()) {
-            body.report(
-                    Rule.UnverifiableEpoch,
-                    code,
-                    "This implementation of " + claim.method().name()
-                            + " uses no database, so its epochs are not known to fence a write.",
-                    "If only tests use it, move it to the test sources. Otherwise name its source in @ClaimStatement(externalArbiter = \"...\").");
-        } else if (!mayClaim) {
-            reportNoClaim(body, code, "This implementation of " + claim.method().name());
+            if (!hasClaimingSql(module.methods().callee(whole.orElseThrow()))) {
+                reportNoClaim(body, code, subject);
+            }
+        } else if (!mayClaim(body, code)) {
+            checkSubstitute(body, code, subject, new ClaimSubstitute(body, found, summaries));
         }
     }
 
-    private boolean keepsJobsInMemory(MethodState body, Member method, ClaimImplementations.Implementation found) {
-        return method.hasBody()
-                && !returnsClock(body, found)
-                && body.calls().keySet().stream().noneMatch(call -> new InputReads(module, summaries).isOne(body, call))
-                && body.types().syntax().expressions().stream()
-                        .anyMatch(each -> body.types().ownField(each).isPresent());
+    private boolean mayClaim(MethodState body, Span code) {
+        return mayClaim(body)
+                || body.calls().entrySet().stream()
+                        .anyMatch(call -> code.contains(call.getKey().span())
+                                && call.getValue().callee().filter(claiming).isPresent());
     }
 
-    private static boolean returnsClock(MethodState body, ClaimImplementations.Implementation found) {
-        return found.results().stream()
-                .flatMap(body.types().syntax()::chain)
-                .map(Trees::methodOf)
-                .anyMatch(name -> ExternalEffects.isNondeterministic(name) || JavaTime.readsClock(name));
+    /** Whether a value is the epoch that an implementation in memory hands out. Its warning stands for that value. */
+    public boolean isIssuedInMemory(SourceFile file, Span value) {
+        for (ClaimImplementations.Implementation found : ClaimImplementations.in(module, file)) {
+            MethodState body =
+                    summaries.body(module.methods().callee(found.holder())).orElse(null);
+            if (body == null
+                    || module.methods().externalArbiter(found.claim()).isPresent()
+                    || mayClaim(body, found.code())) {
+                continue;
+            }
+            ClaimSubstitute substitute = new ClaimSubstitute(body, found, summaries);
+            if (substitute.returns(value) && substitute.mayKeepJobsInMemory(hasTickets())) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** An implementation may be switched off, and hand out no job. */
-    private static boolean isNoJob(MethodState body, Expression result) {
-        return result instanceof Expression.Call call
-                ? call.arguments().isEmpty()
-                        && call.name().matches("of|empty.*")
-                        && !body.callees().hasSource(call)
-                : result instanceof Expression.New made
-                        ? made.arguments().isEmpty() && Containers.isContainer(made.type())
-                        : Stream.of("null", "false", "0", "0L", "-1", "-1L")
-                                .anyMatch(each -> Trees.isLiteral(result, each));
+    private boolean hasTickets() {
+        return declarations.claims().stream().anyMatch(ClaimTable::hasTicket);
+    }
+
+    private void checkSubstitute(MethodState body, Span code, String subject, ClaimSubstitute substitute) {
+        if (substitute.returnsNoJob()) {
+            return;
+        }
+        if (!substitute.mayKeepJobsInMemory(hasTickets())) {
+            reportNoClaim(body, code, subject);
+            return;
+        }
+        body.report(
+                Rule.UnverifiableEpoch,
+                code,
+                subject + " uses no database, so its epochs are not known to fence a write.",
+                "If only tests use it, move it to the test sources. Otherwise name its source in @ClaimStatement(externalArbiter = \"...\").");
     }
 
     private static void reportNoClaim(MethodState body, Span at, String subject) {
