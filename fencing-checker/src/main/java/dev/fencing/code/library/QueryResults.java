@@ -1,5 +1,6 @@
 package dev.fencing.code.library;
 
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -90,6 +91,15 @@ public final class QueryResults {
     /** Whether the method returns all or one of its receiver's rows. */
     public static boolean unwraps(String method) {
         return UNWRAP.contains(method);
+    }
+
+    /**
+     * Whether a step of a stream passes on only rows that it gets. {@code arguments} has the methods that make its own.
+     */
+    public static boolean keepsRows(String method, List<String> arguments) {
+        return method.equals("filter")
+                || (method.equals("collect")
+                        && arguments.stream().allMatch(each -> each.matches("to(Unmodifiable)?(List|Set)")));
     }
 
     /** Whether the method converts rows with a class or row mapper that it is given. */

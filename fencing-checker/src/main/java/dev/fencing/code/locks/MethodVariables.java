@@ -1,10 +1,12 @@
 package dev.fencing.code.locks;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FieldStores;
 import dev.fencing.code.calls.StatefulMethods;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
@@ -75,12 +77,56 @@ final class MethodVariables {
 
     private List<Expression> findChanges(Object declaration) {
         return scopes.uses(declaration).stream()
-                .flatMap(use ->
-                        scopes
-                                .change(use)
-                                .or(() -> scopes.calledOn(use).filter(MethodVariables::mayAddElement))
-                                .stream())
+                .flatMap(use -> scopes
+                        .change(use)
+                        .or(() -> scopes.calledOn(use).filter(MethodVariables::mayAddElement))
+                        .or(() -> Optional.of(use).filter(this::isExtendedElsewhere))
+                        .stream())
                 .toList();
+    }
+
+    /** Whether a list may get an element through a copy of its variable, or in a method to which it is passed. */
+    private boolean isExtendedElsewhere(Expression list) {
+        if (!body.member().method().span().contains(list.span())
+                || !body.type(list).isContainer()) {
+            return false;
+        }
+        Worklist<Mention> uses = Worklist.byIdentity(new Mention(body.member(), list), Mention::at);
+        for (Mention use : uses) {
+            TypedBody in = graph.body(use.member());
+            Optional<Expression.Call> consumer = in.syntax().consumer(use.at());
+            if (in.syntax()
+                    .calledOn(use.at())
+                    .or(() -> consumer.filter(in.types()::isStatic))
+                    .filter(MethodVariables::mayAddElement)
+                    .isPresent()) {
+                return true;
+            }
+            Stream.concat(in.syntax().withUses(use.at()), in.syntax().usesOfCopy(use.at()).stream())
+                    .forEach(copy -> uses.add(new Mention(use.member(), copy)));
+            for (Member callee : consumer.map(in::targetsWithBody).orElse(List.of())) {
+                callee.method().parameters().stream()
+                        .skip(Math.max(
+                                0, BodySyntax.position(consumer.orElseThrow().arguments(), use.at())))
+                        .limit(1)
+                        .flatMap(parameter -> graph.body(callee).syntax().uses(parameter).stream())
+                        .forEach(each -> uses.add(new Mention(callee, each)));
+            }
+        }
+        return false;
+    }
+
+    /** Returns {@code getId} for {@code rows.map(Mail::getId)}, if that is a method of each row. */
+    Optional<String> accessorOf(Expression.Call step) {
+        return step.name().equals("map")
+                        && step.arguments().size() == 1
+                        && step.arguments().get(0) instanceof Expression.Reference getter
+                        && body.types()
+                                .named(getter.target())
+                                .equals(Optional.of(
+                                        body.type(body.receiver(step)).content().name()))
+                ? Optional.of(getter.name())
+                : Optional.empty();
     }
 
     private static boolean mayAddElement(Expression.Call call) {
@@ -127,7 +173,7 @@ final class MethodVariables {
     }
 
     /** This also finds the setters of a class that is not among the sources. */
-    private boolean isNamedByStore(String column) {
+    boolean isNamedByStore(String column) {
         return Stream.concat(
                         calls().filter(call -> call.name().startsWith("set")
                                         && call.arguments().size() == 1)
@@ -155,6 +201,9 @@ final class MethodVariables {
     /** Whether a variable may keep its value from an earlier execution of the expression. */
     boolean outlives(LocalVariable variable, Expression repeated) {
         return scopes.nodes(Statement.Loop.class)
+                .filter(loop -> loop.over()
+                        .filter(once -> once.span().contains(repeated.span()))
+                        .isEmpty())
                 .map(Statement::span)
                 .anyMatch(loop -> loop.contains(repeated.span()) && !loop.contains(variable.span()));
     }

@@ -134,6 +134,10 @@ final class ResultColumns {
                 && index.asWritten().matches("\\d{1,3}")) {
             return trace(element.array(), new Label(String.valueOf(Integer.parseInt(index.asWritten()) + 1)));
         }
+        if (value instanceof Expression.Select field && whole && !Trees.isThis(field.target())) {
+            return trace(field.target(), new Component(field.name()))
+                    .filter(column -> !variables.isNamedByStore(field.name()));
+        }
         if (value instanceof Expression.New created && part instanceof Component component) {
             int index = plainRecord(created.type())
                     .map(type ->
@@ -191,6 +195,14 @@ final class ResultColumns {
 
     private Optional<Column> call(Expression.Call call, Part part) {
         boolean whole = part instanceof Whole;
+        if (QueryResults.keepsRows(
+                call.name(), call.arguments().stream().map(Trees::methodOf).toList())) {
+            return rows(call, part);
+        }
+        Optional<String> accessor = variables.accessorOf(call);
+        if (accessor.isPresent()) {
+            return whole ? rows(call, new Component(accessor.get())) : Optional.empty();
+        }
         Optional<Expression.Lambda> mapper = callback(call);
         if (mapper.isPresent()) {
             List<Expression> results = variables.syntax().results(mapper.get());

@@ -78,7 +78,8 @@ public final class PassedConstants {
         return constantsIn(method, use, name, ordinal).or(() -> Locks.of(module).boundIn(method, name, ordinal));
     }
 
-    private Optional<BoundValue> constantsIn(Member method, SqlUse use, String name, int ordinal) {
+    /** The same, but only for constants. */
+    public Optional<BoundValue> constantsIn(Member method, SqlUse use, String name, int ordinal) {
         List<Parameter> parameters = method.method().parameters();
         Matcher whole = WHOLE_PARAMETER.matcher(name);
         if (!whole.matches()) {
@@ -115,7 +116,7 @@ public final class PassedConstants {
      * Returns the position of the only parameter that has elements, or -1. A name that no parameter has is the item of
      * a mapper's loop over that one.
      */
-    private int onlyList(Member method) {
+    public int onlyList(Member method) {
         List<Parameter> parameters = method.method().parameters();
         List<Parameter> others = parameters.stream()
                 .filter(each -> {

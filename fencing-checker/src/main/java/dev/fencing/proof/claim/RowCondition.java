@@ -253,6 +253,9 @@ final class RowCondition {
         if (tokens.is(last - 1, "IN") && tokens.get(last).kind() == TokenKind.PARAMETER) {
             // JPQL needs no parentheses around a list, as in status IN :finished.
             boolean isNegated = tokens.is(last - 2, "NOT");
+            if (!isNegated && truth && !orUnknown && !isStatus(tokens.part(0, last - 1))) {
+                return inQuery(tokens.part(0, last - 1), tokens.part(last, last + 1));
+            }
             List<Optional<String>> values = status.literals(tokens.part(last, last + 1));
             return isStatus(tokens.part(0, last - (isNegated ? 2 : 1)))
                             && values.stream().allMatch(Optional::isPresent)
@@ -279,7 +282,14 @@ final class RowCondition {
      */
     private Predicate<RowState> in(InPredicate in, boolean member, boolean orUnknown) {
         if (!isStatus(in.operand())) {
-            return member && !orUnknown ? inQuery(in.operand(), in.list()) : ANY;
+            // A mapper's loop repeats one parameter.
+            Tokens list = in.values()
+                    .filter(values ->
+                            values.stream().map(Equality::key).distinct().count() == 1)
+                    .map(values -> values.get(0))
+                    .filter(value -> value.size() == 1 && value.has(TokenKind.PARAMETER))
+                    .orElse(in.list());
+            return member && !orUnknown ? inQuery(in.operand(), list) : ANY;
         }
         return in.values()
                 .map(values -> values.stream().map(status::literals).toList())

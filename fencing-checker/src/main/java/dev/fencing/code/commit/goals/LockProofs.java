@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.goals;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.interpreter.Prover;
 import dev.fencing.code.commit.program.Effect;
@@ -9,11 +10,15 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.locks.Locks;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.table.RowLock;
 import java.util.ArrayDeque;
@@ -115,13 +120,27 @@ public final class LockProofs implements Locks {
         if (callee.hasBody()) {
             return traced(callee, values -> values.result(component));
         }
-        // A locking query returns an entity as it was first loaded.
-        return model.sql()
-                .declared()
-                .query(callee)
-                .filter(any -> !model.isEntity(body.type(call).content().name()))
-                .map(query -> query.resultColumn(
-                        component.map(Names::property).map(Names::snakeCase).orElse("1")));
+        String type = body.type(call).content().name();
+        Optional<String> label = model.isEntity(type)
+                ? component.flatMap(accessor -> keyColumn(type, accessor))
+                : Optional.of(
+                        component.map(Names::property).map(Names::snakeCase).orElse("1"));
+        return label.flatMap(each -> model.sql().declared().resultColumn(callee, each));
+    }
+
+    /** A locking query returns an entity as it was first loaded, so only its key is known to be that of the row. */
+    private Optional<String> keyColumn(String entity, String accessor) {
+        Optional<KnownField> field = model.module().field(entity, Names.property(accessor));
+        boolean returnsField = model.module()
+                .hierarchyOf(entity)
+                .flatMap(Known::methods)
+                .filter(each -> each.method().name().equals(accessor) && !CallGraph.isGenerated(each))
+                .allMatch(getter -> Trees.onlyResult(getter.method())
+                        .flatMap(model.graph().body(getter).types()::ownField)
+                        .equals(field));
+        return field.map(each -> Attribute.of(model.module(), each))
+                .filter(each -> returnsField && each.annotation("Id").isPresent())
+                .map(each -> each.column(model.module()));
     }
 
     @Override
@@ -211,6 +230,9 @@ public final class LockProofs implements Locks {
             return Optional.of(operand.position())
                     .filter(any -> operand.property().isEmpty())
                     .flatMap(position -> passedTo(method, position))
+                    .map(value -> value.with(model.sql()
+                            .declared()
+                            .inNamesOf(method, value.selected().orElseThrow())))
                     .map(value -> LockedValues.asParameter(identity, value))
                     .or(() -> readByCallers(method, operand.position(), operand.property())
                             .map(BoundValue.named(identity

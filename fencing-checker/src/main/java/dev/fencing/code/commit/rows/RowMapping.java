@@ -4,6 +4,7 @@ import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.Constant;
+import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -15,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Relates the attributes of an object to the columns of the claim table from which it was read.
@@ -39,23 +39,13 @@ public record RowMapping(
         Optional<Entities.Entity> entity) {
     static RowMapping ofEntity(TransactionModel model, ClaimTable table, Entities.Entity entity) {
         ClaimTable declared = model.sql().declarationOf(table);
-        List<String> inTable = columnsOf(declared);
-        List<String> inQuery = columnsOf(table);
+        List<String> inTable = ExecutedSql.columnsOf(declared);
+        List<String> inQuery = ExecutedSql.columnsOf(table);
         Map<String, String> columns = new HashMap<>();
         for (int i = 0; i < inTable.size(); i++) {
             columns.put(Entities.of(model.module()).attribute(entity, inTable.get(i)), inQuery.get(i));
         }
         return new RowMapping(model.module(), table, !declared.equals(table), columns, Optional.of(entity));
-    }
-
-    static List<String> columnsOf(ClaimTable table) {
-        return Stream.of(
-                        Stream.of(table.epochColumn(), table.statusColumn(), table.leaseColumn()),
-                        table.holderColumn().stream(),
-                        table.keyColumns().stream())
-                .flatMap(each -> each)
-                .filter(each -> !each.equals(ClaimTable.NONE))
-                .toList();
     }
 
     boolean is(String attribute, String column) {

@@ -18,14 +18,21 @@ import dev.fencing.code.models.orm.LockedQueries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.summary.PassedConstants;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.check.ClaimStatements;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.rule.check.StatementTrait;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.sql.BoundValue.Selected;
 import dev.fencing.sql.SqlText;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Target;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -169,15 +176,54 @@ public final class DeclaredStatements {
                                         Attribute.constants(each, "flushCache").contains("TRUE")));
     }
 
-    /** Returns the only text of a method that a library implements, if that is a query in SQL and always runs. */
-    public Optional<ParsedSql> query(Member method) {
-        List<Text> texts = texts(method);
-        return texts.stream()
-                .filter(each ->
-                        texts.size() == 1 && each.use().language() != Language.ENTITIES && !isUnreliable(method))
-                .map(Text::text)
-                .filter(text -> text.writes().isEmpty())
-                .findFirst();
+    /**
+     * Returns a column of such a method's query, in the names of the table. The query must have only one text, and
+     * always run.
+     */
+    public Optional<Selected> resultColumn(Member method, String label) {
+        List<Text> texts = declaredSql.withDerived(module.methods().callee(method)).stream()
+                .flatMap(this::texts)
+                .toList();
+        if (texts.size() != 1
+                || isUnreliable(method)
+                || !texts.get(0).text().writes().isEmpty()) {
+            return Optional.empty();
+        }
+        Text query = texts.get(0);
+        WriteContext.Values constants =
+                (name, ordinal) -> PassedConstants.of(module).constantsIn(method, query.use(), name, ordinal);
+        if (query.use().language() != Language.ENTITIES) {
+            return Optional.of(ClaimStatements.resultColumn(query.text(), label, constants));
+        }
+        // In JPQL, the lock is in the annotation, and Hibernate takes it with the read only for a plain query.
+        return of(method)
+                .get(0)
+                .role()
+                .rowRead()
+                .filter(read -> read.flaw().isEmpty() && read.returnsWholeRow() && LockedQueries.isExclusive(method))
+                .map(read -> {
+                    ClaimTable table = sql.declarationOf(read.table());
+                    ParsedSql locking = module.sql()
+                            .parse(LockedQueries.withLock(
+                                    module, query.text().text(), read.table().name(), table));
+                    Selected named = new ClaimNames(read.table(), table)
+                            .translate(ClaimStatements.resultColumn(locking, label, constants), module.sql());
+                    return new Selected(named.query(), label, named.bound());
+                });
+    }
+
+    /** Returns a column that a query has read, in the names of such a method's own statement. */
+    public Selected inNamesOf(Member method, Selected column) {
+        List<TableName> written = texts(method).stream()
+                .filter(each -> each.use().language() == Language.ENTITIES)
+                .flatMap(each -> each.text().writes().stream())
+                .flatMap(write -> Target.tableOf(write).stream())
+                .toList();
+        return sql.claimEntities().stream()
+                .filter(entity -> written.contains(entity.name()))
+                .findFirst()
+                .map(entity -> new ClaimNames(sql.declarationOf(entity), entity).translate(column, module.sql()))
+                .orElse(column);
     }
 
     /** A parameter of a method, or one property of it. */
@@ -191,10 +237,17 @@ public final class DeclaredStatements {
                 .findFirst()
                 .flatMap(each -> each.use().bound(name, ordinal, Placeholders.in(each.text())))
                 .map(bound -> parameters.stream().map(Parameter::span).toList().indexOf(bound.at()))
+                .or(() -> isMapped(method) && path.length == 1
+                        ? Optional.of(PassedConstants.of(module).onlyList(method))
+                        : Optional.empty())
                 .filter(position -> position >= 0)
                 .flatMap(position -> {
                     String type = module.qualified(parameters.get(position).type(), method.in());
+                    // The elements of a list are bound as they are, as in "id IN (:ids)".
                     return Containers.isValue(type)
+                                    || (Containers.isContainer(type)
+                                            && !Containers.isKeyed(type)
+                                            && name.matches("[\\w$]*"))
                             ? Optional.of(new Argument(position, Optional.empty()))
                             : Optional.of(path[path.length - 1])
                                     .filter(property -> path.length <= 2

@@ -11,6 +11,9 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.TableName;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,6 +27,24 @@ public final class LockedQueries {
         return method.method().annotations().stream()
                 .anyMatch(each -> each.is("Lock")
                         && Attribute.constants(each, "value").stream().anyMatch(EntityLocking::locksRows));
+    }
+
+    /** Whether that lock also keeps other transactions from locking the row. */
+    public static boolean isExclusive(Member method) {
+        return method.method().annotations().stream()
+                .anyMatch(each ->
+                        each.is("Lock") && Attribute.constants(each, "value").contains("PESSIMISTIC_WRITE"));
+    }
+
+    /** Spells a locked query for the entities of a claim table as in SQL, with the stored value for each status. */
+    public static SqlText withLock(ProgramIndex module, SqlText query, TableName name, ClaimTable table) {
+        SqlText plain = query;
+        for (Entities.Entity entity : Entities.of(module).all()) {
+            if (entity.name().equalsIgnoreCase(name.name())) {
+                plain = new ClaimEntity(Entities.of(module), entity, table).withStatusLiterals(plain);
+            }
+        }
+        return SqlText.of(plain.text().replaceFirst("(?is)^.*?\\bFROM\\b", "SELECT * FROM") + " FOR UPDATE");
     }
 
     /**
