@@ -37,18 +37,35 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
     /** The value is computed from a row. */
     private record FromRow(int row) implements Tracked.Label {}
 
+    /** The value is computed from only the key of a row, and no claim's object has been made of it. */
+    private record BareKey(int row) implements Tracked.Label {}
+
     /** The value has an object in it that was made with this epoch; see {@link Mark.Claimed}. */
     private record WithEpoch(Object epoch) implements Tracked.Label {}
 
     private record Faulty(Gap gap) implements Tracked.Label {}
 
+    /** The key of a row that has been left without a claim. No row has this number. */
+    private static final BareKey UNCLAIMED_KEY = new BareKey(-1);
+
     static Tracked of(int row, Tracked value) {
         return value.without(Tracked.Taint.CANDIDATE).tainted(Set.of(new FromRow(row)));
     }
 
+    static Tracked keyOf(int row, Tracked value) {
+        return relabel(value, new FromRow(row), new BareKey(row));
+    }
+
+    private static Tracked relabel(Tracked value, Tracked.Label from, Tracked.Label to) {
+        return value.has(from) ? value.without(from).tainted(Set.of(to)) : value;
+    }
+
     /** Judges the values of a row before its place locks the next one. */
     static State renewed(int row, State state) {
-        return state.replacing(value -> value.has(new FromRow(row)), value -> {
+        BareKey key = new BareKey(row);
+        Tracked.Label judged = claimed(row, state).isPresent() ? new FromRow(row) : UNCLAIMED_KEY;
+        return state.replacing(value -> value.has(key), value -> relabel(value, key, judged))
+                .replacing(value -> value.has(new FromRow(row)), value -> {
                     Tracked rest = value.without(new FromRow(row));
                     return claimed(row, state)
                             .map(each -> rest.without(new WithEpoch(each.epoch())))
@@ -97,7 +114,14 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                 .<Tracked.Label>map(
                         each -> new WithEpoch(epochIn(call.arguments().get(each.getKey()))))
                 .orElse(new Faulty(RowGaps.OTHER_EPOCH));
-        return object.without(Tracked.Taint.CANDIDATE).tainted(Set.of(label));
+        // With an epoch beside it, a key is a job that somebody may work on.
+        Tracked claim = object;
+        for (Tracked.Label each : object.taints()) {
+            if (each instanceof BareKey key) {
+                claim = relabel(claim, key, new FromRow(key.row()));
+            }
+        }
+        return claim.without(Tracked.Taint.CANDIDATE).tainted(Set.of(label));
     }
 
     /** Checks the results of a method, if it is a claim method that has claimed a locked row. */
@@ -112,7 +136,8 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
         boolean isTraced = !run.model.types().holdsClaims(type)
                 || results.stream()
                         .flatMap(each -> each.value().taints().stream())
-                        .anyMatch(each -> each instanceof FromRow || each instanceof WithEpoch);
+                        .anyMatch(each ->
+                                each instanceof FromRow || each instanceof BareKey || each instanceof WithEpoch);
         results.stream()
                 .flatMap(each -> fault(method, type, each).stream())
                 .findFirst()
@@ -151,8 +176,15 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                 || rows.stream().anyMatch(row -> claimed(row, state).isEmpty())) {
             return Optional.of(RowGaps.NOT_CLAIMED);
         }
+        // A parked job may be reported by its key. That nobody works on it is the user's word.
+        boolean hasOtherKey = value.taints().stream()
+                .anyMatch(each ->
+                        each instanceof BareKey key && claimed(key.row(), state).isEmpty());
+        if (hasOtherKey && !isAssumed(method)) {
+            return Optional.of(RowGaps.NOT_CLAIMED);
+        }
         boolean hasEpoch = !epochs.isEmpty()
-                || (rows.isEmpty()
+                || (rows.isEmpty() && value.taints().stream().noneMatch(BareKey.class::isInstance)
                         ? value.claims().isEmpty() || value.claims().stream().allMatch(ClaimId::many)
                         : run.model.sql().mayLeadToJob(type));
         boolean isOther = !stored.containsAll(epochs)

@@ -120,8 +120,9 @@ public final class Rows {
 
     public Tracked column(int row, String attribute, State.Result result) {
         State state = result.state();
-        Tracked value = result.value().holding(new RowValue.Column(row, attribute, true, 0));
         int inKey = source(row).mapping().inKey(attribute);
+        Tracked value = (inKey < 0 ? result.value() : ClaimedRows.keyOf(row, result.value()))
+                .holding(new RowValue.Column(row, attribute, true, 0));
         if (inKey >= 0 && inKey < source(row).keys()) {
             return value.named(key(row, state).get(inKey).identity());
         }
