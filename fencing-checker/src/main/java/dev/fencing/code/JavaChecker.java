@@ -20,6 +20,7 @@ import dev.fencing.code.checks.claims.WorkerCallCheck;
 import dev.fencing.code.checks.claims.WorkerFacts;
 import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.PathCheck;
@@ -180,7 +181,7 @@ public final class JavaChecker {
 
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
-        JobStartCheck jobStarts = new JobStartCheck(orm, paths, declaredSql);
+        JobStartCheck jobStarts = new JobStartCheck(orm, paths, new MethodWrites(declaredSql, summaries));
         WorkerFacts facts = new WorkerFacts(declaredSql, declarations, summaries, proofs.model());
         ClaimEntityCheck claimEntities =
                 new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, proofs.heldRows(), facts);

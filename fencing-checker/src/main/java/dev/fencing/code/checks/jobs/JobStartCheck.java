@@ -6,8 +6,8 @@ import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobStarts;
@@ -61,15 +61,15 @@ public final class JobStartCheck {
 
     private final Map<Call, List<String>> bypassedJobs = new HashMap<>();
 
-    public JobStartCheck(OrmAnalysis orm, Paths paths, DeclaredSql sql) {
+    public JobStartCheck(OrmAnalysis orm, Paths paths, MethodWrites writes) {
         this.orm = orm;
         this.paths = paths;
         this.graph = orm.graph();
         this.jobs = new FencedJobMethods(graph);
         this.starts = new JobStarts(graph);
-        this.lostUpdates = new LostUpdateCheck(orm);
+        this.lostUpdates = new LostUpdateCheck(orm, writes);
         this.lostWork = new LostWorkCheck(graph);
-        this.merged = new MergedTransactionsCheck(graph, sql);
+        this.merged = new MergedTransactionsCheck(graph, writes.declared());
         // A module can start another module's job without naming the runtime.
         this.isNeeded = graph.module().files().stream().anyMatch(file -> ThreadTransactions.isUsedIn(file.text()))
                 || (orm.hasTransactionFence() && graph.module().outside().exists(FencingRuntime.JOBS));

@@ -4,6 +4,7 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges.Site;
 import dev.fencing.code.entity.NonJobUpdates;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -46,8 +48,10 @@ final class LostUpdateCheck {
     private final ProgramIndex module;
     private final JobThreadCode thread;
     private final NonJobUpdates writers;
+    private final MethodWrites writes;
 
-    LostUpdateCheck(OrmAnalysis orm) {
+    LostUpdateCheck(OrmAnalysis orm, MethodWrites writes) {
+        this.writes = writes;
         this.orm = orm;
         this.module = orm.graph().module();
         this.thread = new JobThreadCode(orm.graph());
@@ -64,13 +68,28 @@ final class LostUpdateCheck {
         for (Site site : sites) {
             for (Entity entity : orm.changes().affected(site.origin().change())) {
                 for (FencedTable table : overwritten(entity, site.origin().change())) {
-                    if (isExposed(member, site, entity) && reported.add(table)) {
-                        writers.of(entity, table)
-                                .ifPresent(writer -> report(member, site, entity, table, writer, findings));
+                    if (!reported.contains(table) && isExposed(member, site, entity)) {
+                        rival(member, site, entity, table).ifPresent(writer -> {
+                            reported.add(table);
+                            report(member, site, entity, table, writer, findings);
+                        });
                     }
                 }
             }
         }
+    }
+
+    /** Returns a non-job writer whose edit a change can undo. */
+    private Optional<Member> rival(Member member, Site site, Entity entity, FencedTable table) {
+        Optional<Member> any = writers.of(entity, table);
+        ColumnConflicts conflicts = new ColumnConflicts(orm, writes, entity, table);
+        return any.isPresent() && conflicts.writesOnlyChanges()
+                ? conflicts.writer(site.origin().change(), jobsAt(member, site).toList())
+                : any;
+    }
+
+    private Stream<Member> jobsAt(Member member, Site site) {
+        return Stream.concat(thread.jobsAt(member, site.at()).stream(), workersAt(member, site.at()).stream());
     }
 
     /** A change to a collection writes other rows, and a table with an epoch column needs a locked load anyway. */
@@ -91,8 +110,7 @@ final class LostUpdateCheck {
                         && orm.entities().of(body.type(each).name()).contains(entity));
         return !reloaded
                 && !isDetached(body, site.at(), entity)
-                && Stream.concat(thread.jobsAt(member, site.at()).stream(), workersAt(member, site.at()).stream())
-                        .anyMatch(job -> Stream.of(job, member).noneMatch(this::isSerializable));
+                && jobsAt(member, site).anyMatch(job -> Stream.of(job, member).noneMatch(this::isSerializable));
     }
 
     /** Whether a change, or each change in the method that it calls, follows a clear of the persistence context. */
