@@ -183,8 +183,9 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
         if (hasOtherKey && !isAssumed(method)) {
             return Optional.of(RowGaps.NOT_CLAIMED);
         }
+        boolean isOfRow = !rows.isEmpty() || value.taints().stream().anyMatch(BareKey.class::isInstance);
         boolean hasEpoch = !epochs.isEmpty()
-                || (rows.isEmpty() && value.taints().stream().noneMatch(BareKey.class::isInstance)
+                || (!isOfRow
                         ? value.claims().isEmpty() || value.claims().stream().allMatch(ClaimId::many)
                         : run.model.sql().mayLeadToJob(type));
         boolean isOther = !stored.containsAll(epochs)
