@@ -50,6 +50,11 @@ public final class NonJobUpdates {
                                 : first(compiled(type), table)));
     }
 
+    /** Returns the first of some writers that may change existing rows. */
+    public Optional<Member> among(List<Member> members) {
+        return members.stream().filter(each -> !updating.get(each).isEmpty()).findFirst();
+    }
+
     private Stream<Member> compiled(String entity) {
         return graph.compiledBeside(entity).stream()
                 .flatMap(type -> graph.module().signature(type).stream())

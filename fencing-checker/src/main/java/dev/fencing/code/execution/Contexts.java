@@ -168,12 +168,9 @@ public final class Contexts {
                 JobCode.of(graph.module()).at(graph.body(member), code).map(Start::of);
         Map<TableName, String> declared = roles.nonJobTables(member);
         boolean leaves = placements.leavesThread(member, place);
-        boolean staysInRequest = !leaves
-                && !JobCode.of(graph.module()).hasClaim(member)
-                && (place != Placement.CARRIED || placements.isAtEndOfTransaction(member, code));
         return reaching.get(member).stream()
                 .map(context -> {
-                    boolean inRequest = context.inRequest() && staysInRequest;
+                    boolean inRequest = context.inRequest() && !leaves && staysInRequest(member, code, place);
                     if (context.isFenced()) {
                         return leaves ? context.as(Start.ESCAPED) : context;
                     } else if (inferred.isPresent()) {
@@ -189,6 +186,11 @@ public final class Contexts {
                             inRequest);
                 })
                 .collect(Collectors.toSet());
+    }
+
+    private boolean staysInRequest(Member member, Expression code, Placement place) {
+        return !JobCode.of(graph.module()).hasClaim(member)
+                && (place != Placement.CARRIED || placements.isAtEndOfTransaction(member, code));
     }
 
     private boolean isNoWriter(Member member) {

@@ -83,6 +83,7 @@ public final class Paths {
     private final Function<Member, List<PathWrite>> writes;
     private final Allowances allows;
     private final ClaimChecks checks;
+    private final Map<FencedTable, List<Member>> requests = new HashMap<>();
     private final Map<Member, Boolean> belowCheck = new HashMap<>();
     private final Map<PathStep.Key, List<ReachedWrite>> below = new HashMap<>();
     private final Fixpoint<Member, Reach> reached = new Fixpoint<>(this::leftToCallers);
@@ -161,6 +162,21 @@ public final class Paths {
                 .filter(step -> step.start().isEmpty())
                 .map(step -> step.reach().table())
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the handlers whose requests write a table because of its {@code requestsMayWrite}, by name. */
+    public List<Member> requests(FencedTable table) {
+        if (!table.requestsMayWrite()) {
+            return List.of();
+        }
+        return requests.computeIfAbsent(
+                table,
+                key -> reachingWrites().stream()
+                        .filter(member -> Handlers.of(graph).contains(member)
+                                && tables(member).contains(table))
+                        .sorted(Comparator.comparing(Member::className)
+                                .thenComparing(each -> each.method().span().start()))
+                        .toList());
     }
 
     /** Returns how the path of a step begins, unless that is up to the callers of its member. */

@@ -56,17 +56,18 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, Entity entity, Fenc
                 && orm.changedByCallbacks(entity).findAny().isEmpty();
     }
 
-    /** Returns the first writer that may write the column of a change, which one of the jobs makes. */
-    Optional<Member> writer(Change change, List<Member> jobs) {
+    /** Returns the first writer or request that may write the column of a change, which one of the jobs makes. */
+    Optional<Member> writer(Change change, List<Member> jobs, List<Member> requests) {
         String column = column(change);
         boolean writesAll = column.equals(ANY)
                 || Budget.separately(() -> mergesCopy(reached(jobs))).orElse(true);
-        return orm.graph()
+        Stream<Member> declared = orm.graph()
                 .inFilesWith("NonJobWriter")
                 .filter(member -> new Roles(orm.graph().module())
                         .nonJobTables(member).keySet().stream()
                                 .anyMatch(
-                                        name -> name.name().equals(table.name().name())))
+                                        name -> name.name().equals(table.name().name())));
+        return Stream.concat(declared, requests.stream())
                 .filter(member -> {
                     Set<String> columns =
                             Budget.separately(() -> columns(member)).orElse(Set.of(ANY));

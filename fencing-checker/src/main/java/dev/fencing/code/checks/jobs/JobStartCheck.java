@@ -67,7 +67,7 @@ public final class JobStartCheck {
         this.graph = orm.graph();
         this.jobs = new FencedJobMethods(graph);
         this.starts = new JobStarts(graph);
-        this.lostUpdates = new LostUpdateCheck(orm, writes);
+        this.lostUpdates = new LostUpdateCheck(orm, paths, writes);
         this.lostWork = new LostWorkCheck(graph);
         this.merged = new MergedTransactionsCheck(graph, writes.declared());
         // A module can start another module's job without naming the runtime.

@@ -21,6 +21,7 @@ import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.VersionedEntities;
 import dev.fencing.code.models.orm.PersistenceContextCalls;
+import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -48,9 +49,11 @@ final class LostUpdateCheck {
     private final ProgramIndex module;
     private final JobThreadCode thread;
     private final NonJobUpdates writers;
+    private final Paths paths;
     private final MethodWrites writes;
 
-    LostUpdateCheck(OrmAnalysis orm, MethodWrites writes) {
+    LostUpdateCheck(OrmAnalysis orm, Paths paths, MethodWrites writes) {
+        this.paths = paths;
         this.writes = writes;
         this.orm = orm;
         this.module = orm.graph().module();
@@ -79,12 +82,13 @@ final class LostUpdateCheck {
         }
     }
 
-    /** Returns a non-job writer whose edit a change can undo. */
+    /** Returns a non-job writer or a request whose edit a change can undo. */
     private Optional<Member> rival(Member member, Site site, Entity entity, FencedTable table) {
-        Optional<Member> any = writers.of(entity, table);
+        List<Member> requests = paths.requests(table);
+        Optional<Member> any = writers.of(entity, table).or(() -> writers.among(requests));
         ColumnConflicts conflicts = new ColumnConflicts(orm, writes, entity, table);
         return any.isPresent() && conflicts.writesOnlyChanges()
-                ? conflicts.writer(site.origin().change(), jobsAt(member, site).toList())
+                ? conflicts.writer(site.origin().change(), jobsAt(member, site).toList(), requests)
                 : any;
     }
 
@@ -188,7 +192,7 @@ final class LostUpdateCheck {
                         .isPresent();
     }
 
-    private static void report(
+    private void report(
             Member member, Site site, Entity entity, FencedTable table, Member writer, FileFindings findings) {
         String name = entity.in().type().name();
         findings.add(
@@ -196,7 +200,8 @@ final class LostUpdateCheck {
                 Rule.UnlockedRead,
                 site.at().span(),
                 table.name(),
-                "A job changes this " + name + " without a lock or a version, so it undoes what the @NonJobWriter "
+                "A job changes this " + name + " without a lock or a version, so it undoes what the "
+                        + (paths.requests(table).contains(writer) ? "request handler " : "@NonJobWriter ")
                         + PathMessages.name(writer) + " commits between the job's read and its write.",
                 "Load " + name + " with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
                         + " and in the writer. Put that lock on a new finder, because it fails outside a transaction.");
