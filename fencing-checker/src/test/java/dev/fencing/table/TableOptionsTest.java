@@ -33,6 +33,16 @@ class TableOptionsTest {
     }
 
     @Test
+    void onlyAFencedTransactionAdmitsRequests() {
+        Declarations declared = TableOptions.parse("orders:-:TRANSACTION:requestsMayWrite,ledger:-:TRANSACTION", "");
+
+        assertThat(declared.fenced()).extracting(FencedTable::requestsMayWrite).containsExactlyInAnyOrder(true, false);
+        assertThat(TableIndex.read(TableIndex.write(declared))).isEqualTo(declared);
+        assertThatThrownBy(() -> TableOptions.parse("orders:writer_epoch:STRICT:requestsMayWrite", ""))
+                .hasMessageContaining("requestsMayWrite needs a fenced transaction");
+    }
+
+    @Test
     void everyFieldCanBeGiven() {
         assertThat(TableOptions.parse(
                         "app.report_line:row_epoch:REENTRANT:row_seq", "q.jobs:epoch:state:claimed|running:lease"))

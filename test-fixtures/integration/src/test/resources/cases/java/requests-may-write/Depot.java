@@ -1,0 +1,148 @@
+package com.example.depot;
+
+import dev.fencing.annotations.*;
+import dev.fencing.runtime.CurrentJob;
+import java.util.concurrent.*;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.*;
+import org.springframework.stereotype.*;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.*;
+import org.springframework.web.bind.annotation.*;
+
+@Service
+class Parcels {
+    JdbcTemplate jdbc;
+
+    // expect: none
+    public void close() { jdbc.update("UPDATE parcel SET state = 'closed'"); }
+}
+
+@Service
+class Nightly {
+    Parcels parcels;
+    Desk desk;
+
+    // expect: none
+    @Scheduled(fixedDelay = 1) @FencedJob(value = "leased", transactions = FencedJob.Transactions.EACH)
+    public void leased() { parcels.close(); }
+
+    // expect: UnfencedWrite
+    @Scheduled(fixedDelay = 1) public void unleased() { parcels.close(); }
+
+    // expect: UnfencedWrite
+    @Scheduled(fixedDelay = 1) public void throughTheHandler() { desk.close(); }
+}
+
+record Closed() {}
+
+@Service
+class AfterCommit {
+    Parcels parcels;
+
+    // expect: none
+    @TransactionalEventListener public void on(Closed event) { parcels.close(); }
+}
+
+@interface TopicMapping {}
+
+abstract class BaseDesk {
+    Parcels parcels;
+
+    // expect: none
+    @DeleteMapping public void inherited() { parcels.close(); }
+}
+
+interface Api { @PutMapping void declared(); }
+
+@RestController
+class Desk extends BaseDesk implements Api {
+    JdbcTemplate jdbc;
+    Executor pool;
+    ScheduledExecutorService timers;
+    ApplicationEventPublisher events;
+    TransactionTemplate transaction;
+
+    // expect: none
+    @PostMapping public void close() { parcels.close(); }
+    @Override public void declared() { parcels.close(); }
+    @PostMapping public void inTransaction() { transaction.executeWithoutResult(status -> parcels.close()); }
+    @PostMapping public void publish() { events.publishEvent(new Closed()); }
+    @ExceptionHandler public void failed(IllegalStateException failure) { parcels.close(); }
+
+    // expect: none
+    @PostMapping @NonJobWriter(tables = "ledger", reason = "the form")
+    public void withAnotherTable() { parcels.close(); jdbc.update("DELETE FROM ledger"); }
+
+    // expect: none
+    @PostMapping public void afterCommit() {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override public void afterCommit() { parcels.close(); }
+        });
+    }
+
+    // expect: UnfencedWrite
+    @PostMapping public void otherTable() { jdbc.update("UPDATE ledger SET closed = TRUE"); }
+
+    // expect: UnfencedWrite
+    @PostMapping public void onPool() { pool.execute(() -> parcels.close()); }
+
+    // expect: UnfencedWrite
+    @PostMapping public void carried() { pool.execute(CurrentJob.carry(() -> parcels.close())); }
+
+    // expect: UnfencedWrite
+    @PostMapping public void startsTimer() { timers.scheduleAtFixedRate(() -> parcels.close(), 1, 1, TimeUnit.HOURS); }
+
+    // expect: UnfencedWrite
+    @PostMapping @Async public void asynchronous() { parcels.close(); }
+
+    // expect: UnfencedWrite
+    @PostMapping @Scheduled(fixedDelay = 1) public void alsoTimer() { parcels.close(); }
+
+    // expect: UnfencedWrite
+    @PostMapping public void underClaim(@FencingEpoch long epoch) { parcels.close(); }
+
+    // expect: UnfencedWrite
+    @TopicMapping public void ownAnnotation() { parcels.close(); }
+
+    // expect: UnfencedWrite
+    public void unused() { parcels.close(); }
+}
+
+@Controller
+@interface Page {}
+
+@Page
+class Composed {
+    Parcels parcels;
+
+    // expect: none
+    @OwnPost public void close() { parcels.close(); }
+}
+
+@RequestMapping(method = RequestMethod.POST)
+@interface OwnPost {}
+
+interface BillingClient { @PostMapping void bill(); }
+
+/** A client's library calls it for whoever uses the client. */
+@Component
+class BillingFallback implements BillingClient {
+    Parcels parcels;
+
+    // expect: UnfencedWrite
+    @Override public void bill() { parcels.close(); }
+}
+
+@RestController
+class Task implements Runnable {
+    Parcels parcels;
+
+    // expect: UnfencedWrite
+    @Override @PostMapping public void run() { parcels.close(); }
+}
+
+// expect: InvalidAllowance
+@FencedTable(value = "stock", requestsMayWrite = true)
+class Stock {}
