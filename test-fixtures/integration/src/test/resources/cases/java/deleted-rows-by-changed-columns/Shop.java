@@ -46,9 +46,14 @@ interface Shelves {
 }
 
 class Statements {
-    static final FencedStatement GRADE = FencedStatement.update(
+    private static final FencedStatement GRADE = FencedStatement.update(
             "UPDATE inventory SET grade = :grade, writer_epoch = :epoch WHERE sku = :sku AND writer_epoch < :epoch",
             FencedRows.of("inventory").ofOneJob().where("sku = :sku"));
+
+    @FencedWrite("inventory")
+    void grade(String sku, dev.fencing.runtime.FencingToken token, javax.sql.DataSource source) throws Exception {
+        GRADE.bind(token).set("sku", sku).set("grade", "A").execute(source).orThrow();
+    }
 }
 
 class Shop {

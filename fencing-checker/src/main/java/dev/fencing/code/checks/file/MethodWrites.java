@@ -74,7 +74,7 @@ public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
                 .collect(Collectors.toSet());
     }
 
-    /** The runtime's statements need no {@code @FencedWrite} where they are executed. */
+    /** The SQL of a {@code FencedStatement} is in its constant, and not in the method that executes it. */
     private Stream<Found> declaredIn(TypedBody body) {
         return body.syntax().calls().stream()
                 .filter(call -> body.owner(call).equals(FencingRuntime.STATEMENT))
