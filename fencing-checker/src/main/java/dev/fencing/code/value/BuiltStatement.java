@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The recorded steps of a query builder. A step that only some paths take proves nothing. */
@@ -79,7 +80,13 @@ public final class BuiltStatement implements Mutable {
 
     /** Adds conditions with {@code AND} or {@code OR}. An empty joiner replaces the earlier ones. */
     public void restrict(List<Fragment> more, String joiner) {
-        add((parts, always) -> parts.restrict(more, joiner, always));
+        restrict(more, () -> more, joiner);
+    }
+
+    /** The same for conditions of which more is known than their SQL. Only an upsert asks for their operands. */
+    public void restrict(List<Fragment> more, Supplier<List<Fragment>> operands, String joiner) {
+        List<Fragment> read = verb == Verb.INSERT ? operands.get() : List.of();
+        add((parts, always) -> parts.restrict(more, read, joiner, always));
     }
 
     /** Makes a change whose effect does not depend on whether every path makes it. */
@@ -123,9 +130,7 @@ public final class BuiltStatement implements Mutable {
         SqlUse made = new SqlUse(all.text(), at, true, Optional.of(library), language);
         all.bound().forEach(made::bind);
         made.mark(SqlUse.Trait.BUILT);
-        if (parts.isNarrowed()) {
-            made.mark(SqlUse.Trait.OMITS_CONDITIONS);
-        }
+        made.setOperands(parts.operands().text());
         if (parts.isOpen()) {
             made.mark(SqlUse.Trait.UNKNOWN_COLUMNS);
         }

@@ -79,8 +79,6 @@ public final class SqlUse {
         RUN_BY_PROVIDER,
         /** It stores columns that cannot be determined. */
         UNKNOWN_COLUMNS,
-        /** It may have further conditions, which its text leaves out because they prove nothing. */
-        OMITS_CONDITIONS,
         /** It is the result of any override of an abstract method. */
         FROM_SUBCLASSES,
         /** The string is a message, such as a label or a log line. */
@@ -123,6 +121,7 @@ public final class SqlUse {
     private List<TableName> beside = List.of();
     private boolean amongAll;
     private int sampleSize;
+    private TextExpression operands = TextExpression.hole(0);
 
     private final Rebinding rebinding = new Rebinding();
 
@@ -138,6 +137,15 @@ public final class SqlUse {
         this.at = at;
         this.run = run;
         this.library = library;
+    }
+
+    /** Returns SQL that names all that a builder's condition reads, with a hole for what is unknown. */
+    public TextExpression operands() {
+        return operands;
+    }
+
+    void setOperands(TextExpression all) {
+        operands = all;
     }
 
     /** Returns this use as a caller sees it, which has filled in its parameters. */

@@ -16,6 +16,7 @@ public final class StatementParts {
     private final List<Fragment> assignments = new ArrayList<>();
     private final BuiltRows rows;
     private final List<Fragment> joined = new ArrayList<>();
+    private final List<Fragment> operands = new ArrayList<>();
     private Optional<Fragment> condition = Optional.empty();
     private boolean narrowed;
     private boolean open;
@@ -65,7 +66,8 @@ public final class StatementParts {
     }
 
     /** Adds conditions. One that is not {@code sure} can widen the selection but never narrows it. */
-    void restrict(List<Fragment> more, String joiner, boolean sure) {
+    void restrict(List<Fragment> more, List<Fragment> read, String joiner, boolean sure) {
+        operands.addAll(read);
         loose |= more.stream().anyMatch(Fragment::loose);
         if (joiner.isEmpty()) {
             condition = sure ? Optional.empty() : Optional.of(Fragment.unknown(at));
@@ -81,18 +83,20 @@ public final class StatementParts {
                         .orElse(each));
             }
         } else {
-            narrow();
+            narrowed = true;
         }
     }
 
     /** Adds a condition that proves nothing, but still counts as an operand of a later {@code OR}. */
     public void narrow() {
         narrowed = true;
+        operands.add(Fragment.unknown(at));
     }
 
     /** Accounts for an unknown operation, which may select any rows. */
     public void widen() {
-        restrict(List.of(Fragment.unknown(at)), "OR", true);
+        List<Fragment> unknown = List.of(Fragment.unknown(at));
+        restrict(unknown, unknown, "OR", true);
     }
 
     /** The same for a library that does not enclose the earlier conditions, so that later ones prove nothing either. */
@@ -113,8 +117,8 @@ public final class StatementParts {
         updatesExisting = Optional.of(updates);
     }
 
-    boolean isNarrowed() {
-        return narrowed;
+    Fragment operands() {
+        return loose ? Fragment.unknown(at) : Fragment.listed(operands, at);
     }
 
     boolean isOpen() {

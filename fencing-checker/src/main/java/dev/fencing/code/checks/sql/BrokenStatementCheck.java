@@ -23,7 +23,9 @@ import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import dev.fencing.text.Expansion;
 import dev.fencing.write.Assignment;
+import dev.fencing.write.Condition;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.List;
@@ -123,17 +125,18 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
                         .noneMatch(type -> mayDeclare(type, attribute));
     }
 
+    /** A name that is derived from a column has lost its letter case, as {@code writerEpoch} does. */
     private boolean mayDeclare(String type, String attribute) {
         Known known = module.mappedType(type).orElse(null);
         if (known == null) {
             return module.signature(type).filter(Known::isInterface).isEmpty();
         }
         return known.fields()
-                .filter(each -> each.field().name().equals(attribute))
+                .filter(each -> each.field().name().equalsIgnoreCase(attribute))
                 .findFirst()
                 .map(field -> Attribute.of(module, field).isPersistent())
                 .orElseGet(() -> known.type().methods().stream()
-                        .anyMatch(getter -> Names.property(getter.name()).equals(attribute)));
+                        .anyMatch(getter -> Names.property(getter.name()).equalsIgnoreCase(attribute)));
     }
 
     /** On MySQL, jOOQ repeats an upsert's condition in each assignment, where it sees the earlier assignments. */
@@ -167,8 +170,7 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
         return columns.stream()
                 .limit(epoch)
                 .filter(column -> !table.sequenceColumn().equals(Optional.of(column)))
-                .filter(column -> use.is(SqlUse.Trait.OMITS_CONDITIONS)
-                        || update.condition().mayRead(column))
+                .filter(this::conditionMayRead)
                 .findFirst()
                 .map(column -> UnprovedWrites.broken(
                         fenced,
@@ -177,6 +179,15 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
                                 + column + ".",
                         "Remove the predicate, and declare "
                                 + Messages.otherFence(table.name().toString()) + "."));
+    }
+
+    private boolean conditionMayRead(String column) {
+        Expansion.Values operands = Expansion.all(use.operands());
+        return !operands.complete()
+                || operands.alternatives().stream()
+                        .map(each -> new Condition(
+                                List.of(module.sql().parse(each.atUse()).tokens())))
+                        .anyMatch(each -> each.mayRead(column));
     }
 
     /** The rendered statement is in PostgreSQL's syntax whatever the database, so its own dialect says nothing. */

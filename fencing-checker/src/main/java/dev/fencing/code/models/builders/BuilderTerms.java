@@ -1,7 +1,11 @@
 package dev.fencing.code.models.builders;
 
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.text.Expansion;
@@ -48,6 +52,47 @@ record BuilderTerms(QueryBuilderModel builders) {
                 .map(constant -> Fragment.of(constant.value(), value.span()))
                 .findFirst()
                 .orElse(fragment);
+    }
+
+    /** Lists what a condition reads. {@code NAME.like("a%")} is rendered as a hole, but reads only its column. */
+    Fragment operands(Expression condition) {
+        Span at = condition.span();
+        Value value = builders.read(condition);
+        if (value instanceof Fragment part
+                && Expansion.of(part.text()).stream()
+                        .noneMatch(each -> each.atUse().hasHoles())) {
+            return part;
+        }
+        if (!(condition instanceof Expression.Call call) || call.receiver().isEmpty()) {
+            return Fragment.unknown(at);
+        }
+        Expression receiver = call.receiver().get();
+        if (Libraries.ALL.onPart(call.name()).stream().anyMatch(Operation.Combines.class::isInstance)) {
+            // A string is plain SQL here, and counts as unknown.
+            return Fragment.listed(
+                    Stream.concat(Stream.of(receiver), call.arguments().stream())
+                            .map(this::operands)
+                            .toList(),
+                    at);
+        }
+        // The arguments of a column's method are bound values, unless they may be columns themselves.
+        List<Expression> others = Stream.concat(
+                        Stream.of(receiver), call.arguments().stream().filter(each -> !isValue(each)))
+                .toList();
+        return Fragment.listed(
+                others.stream()
+                        .map(each -> builders.read(each) instanceof Fragment part ? part : Fragment.unknown(at))
+                        .toList(),
+                at);
+    }
+
+    private boolean isValue(Expression argument) {
+        return argument instanceof Expression.Value
+                || builders.body()
+                        .types()
+                        .of(argument)
+                        .filter(Containers::isValue)
+                        .isPresent();
     }
 
     /** Renders {@code a.in(b, c)}, {@code a.in(List.of(b, c))} or {@code a.in(query)}. */

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Renders the calls of a query builder as SQL. */
 public record QueryBuilderModel(MethodState body, Evaluator evaluator) implements LibraryModel {
@@ -194,7 +195,10 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
         List<Fragment> conditions = written.map(sql -> List.of(sql.looseIf(
                         RawSql.isLoose(sql.enclosed(arguments.get(0).span()).text()))))
                 .orElseGet(() -> fragments(named ? arguments.subList(1, arguments.size()) : arguments));
-        building.statements().forEach(each -> each.restrict(conditions, widens ? "OR" : joiner));
+        Supplier<List<Fragment>> operands = () -> written.isPresent()
+                ? conditions
+                : arguments.stream().map(new BuilderTerms(this)::operands).toList();
+        building.statements().forEach(each -> each.restrict(conditions, operands, widens ? "OR" : joiner));
     }
 
     /** Evaluates plain SQL with its parameters: {@code "writer_epoch < ?", epoch}. */
@@ -377,7 +381,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
     }
 
     /** Returns the column that an expression names, or else its value. */
-    private Value read(Expression expression) {
+    Value read(Expression expression) {
         Optional<Fragment> column = names().column(expression);
         return column.isPresent() ? column.get() : evaluator.read(expression);
     }
