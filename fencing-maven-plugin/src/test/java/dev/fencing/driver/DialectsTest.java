@@ -6,6 +6,7 @@ import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
+import dev.fencing.sql.dialect.Drivers;
 import dev.fencing.table.Declarations;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,6 +126,35 @@ final class DialectsTest extends CheckedFolder {
         assertThat(remedies(config())).singleElement().asString().contains("dialect");
         assertThat(findings(with("mysql", config()))).singleElement().asString().endsWith("MissingEpochPredicate");
         assertThat(findings(with("postgresql", config()))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mysql-connector-j-9.4.0.jar, mysql", "r2dbc-mysql-1.4.1.jar, mysql", "jtds-1.3.1.jar, sqlserver"})
+    void h2BesideAnotherDriverDoesNotCount(String jar, String database) throws IOException {
+        write("db/a.sql", "SELECT 1");
+        String drivers = String.join(" ", Drivers.among(Stream.of("h2-2.3.232.jar", jar)));
+
+        assertThat(CheckRun.of(with(drivers, config())).coverage().inputs())
+                .extracting(Coverage.Input::reason)
+                .containsExactly("as " + database + ", from the driver");
+    }
+
+    @Test
+    void h2BesideMySqlAddsNoReading() throws IOException {
+        write("db/fenced.sql", """
+                UPDATE inventory SET quantity = 0, writer_epoch = :epoch
+                 WHERE id = 1 # the main store
+                   AND writer_epoch < :epoch;
+                """);
+        write("db/stale.sql", """
+                UPDATE inventory SET quantity = 0, writer_epoch = :epoch
+                 WHERE id = 1 # AND writer_epoch < :epoch
+                """);
+
+        assertThat(findings(with("h2 mysql", config())))
+                .singleElement()
+                .asString()
+                .contains("stale.sql");
     }
 
     @ParameterizedTest

@@ -29,14 +29,13 @@ public final class DialectChooser {
     private static final Dialect H2 = Dialects.named("h2");
 
     /** The databases whose strings or comments end elsewhere than those of {@code auto}. */
-    static final List<Dialect> POSSIBLE = List.of(Dialects.named("postgresql"), MYSQL, H2);
+    public static final List<Dialect> POSSIBLE = List.of(Dialects.named("postgresql"), MYSQL, H2);
 
     /** A dialect is tried on the statements that start within this many characters. */
     private static final int MAX_TRIED = 20_000;
 
     private final Dialect option;
     private final Optional<Dialect> driver;
-    private final List<Dialect> besideDriver;
 
     /**
      * Creates the chooser for a module that has production drivers for these databases.
@@ -50,7 +49,9 @@ public final class DialectChooser {
             databases.remove("mariadb");
         }
         // H2 beside another database serves for development.
-        this.besideDriver = databases.size() > 1 && databases.remove(H2.id()) ? List.of(H2) : List.of();
+        if (databases.size() > 1) {
+            databases.remove(H2.id());
+        }
         this.driver = databases.size() == 1
                 ? databases.stream()
                         .filter(Dialects.ids()::contains)
@@ -108,7 +109,7 @@ public final class DialectChooser {
                 || (family.equals("mysql")
                         && DialectHints.weak(text.sql().chars()).contains("postgresql"))
                 || text.isRejectedBy(database);
-        return contradicts ? Optional.empty() : Optional.of(text.as(database, Basis.DRIVER, besideDriver));
+        return contradicts ? Optional.empty() : Optional.of(text.as(database, Basis.DRIVER, List.of()));
     }
 
     private Reading bySyntax(Candidate text, Set<String> hints) {

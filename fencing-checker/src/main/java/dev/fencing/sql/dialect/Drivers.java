@@ -6,26 +6,24 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Recognises JDBC drivers by the names of their artifacts. */
+/** Recognises JDBC and R2DBC drivers by the names of their artifacts. */
 public final class Drivers {
 
-    private static final Map<String, String> DATABASES = Map.of(
-            "postgresql",
-            "postgresql",
-            "mysql-connector-j",
-            "mysql",
-            "mysql-connector-java",
-            "mysql",
-            "mariadb-java-client",
-            "mariadb",
-            "h2",
-            "h2",
-            "mssql-jdbc",
-            "sqlserver",
-            "sqlite-jdbc",
-            "sqlite",
-            "jcc",
-            "db2");
+    private static final Map<String, String> DATABASES = Map.ofEntries(
+            Map.entry("postgresql", "postgresql"),
+            Map.entry("r2dbc-postgresql", "postgresql"),
+            Map.entry("mysql-connector-j", "mysql"),
+            Map.entry("mysql-connector-java", "mysql"),
+            Map.entry("r2dbc-mysql", "mysql"),
+            Map.entry("mariadb-java-client", "mariadb"),
+            Map.entry("r2dbc-mariadb", "mariadb"),
+            Map.entry("h2", "h2"),
+            Map.entry("mssql-jdbc", "sqlserver"),
+            Map.entry("r2dbc-mssql", "sqlserver"),
+            Map.entry("jtds", "sqlserver"),
+            Map.entry("oracle-r2dbc", "oracle"),
+            Map.entry("sqlite-jdbc", "sqlite"),
+            Map.entry("jcc", "db2"));
     private static final Pattern ORACLE = Pattern.compile("ojdbc\\d+");
     private static final Pattern VERSION = Pattern.compile("(?:-\\d.*)?\\.jar$");
 
