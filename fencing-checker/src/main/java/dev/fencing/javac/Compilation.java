@@ -34,6 +34,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.allowance.Explained;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.Naming;
@@ -50,6 +51,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.lang.model.element.ModuleElement;
@@ -86,6 +89,9 @@ final class Compilation {
 
     /** Empty if all files of the module are compiled. */
     private Optional<SkippedSources> skipped = Optional.empty();
+
+    /** Selects the errors of a file that the unknown database may refute. */
+    private BiFunction<List<Finding>, SourceFile, Set<Finding>> dependOnDialect = (found, file) -> Set.of();
 
     private Compilation(Context context) {
         this.context = context;
@@ -160,8 +166,10 @@ final class Compilation {
                     }
                     List<Finding> found = others.map(each -> left.remaining(result, file, each))
                             .orElseGet(result::findings);
-                    return skipped.map(each -> left.remaining(found, file, each))
-                            .orElse(found);
+                    return left.withoutDialect(
+                            skipped.map(each -> left.remaining(found, file, each))
+                                    .orElse(found),
+                            dependOnDialect.apply(result.findings(), file));
                 })
                 .orElse(List.of());
     }
@@ -205,16 +213,19 @@ final class Compilation {
         boolean isOpenInViewOff = CompilerOpenInView.isOff(paths);
         List<SourceFile> withEnums =
                 Stream.concat(sorted.stream(), retained.enums().stream()).toList();
-        Module module = ConfiguredModule.of(
-                withEnums,
-                outside,
-                List.of(),
-                CompilerOptions.sqlParser(state.errorProneOptions().getFlags(), paths.dependencies()));
+        Function<SqlParser, Module> modules = parser -> {
+            Module made = ConfiguredModule.of(withEnums, outside, List.of(), parser);
+            MappedTables.configure(ConfiguredModule.index(made), naming.prefixes(), table -> false);
+            if (isOpenInViewOff) {
+                ConfiguredModule.disableOpenInView(ConfiguredModule.index(made), file -> true);
+            }
+            return made;
+        };
+        UnknownDialect unknown = new UnknownDialect();
+        Module module = modules.apply(
+                CompilerOptions.sqlParser(state.errorProneOptions().getFlags(), paths.dependencies())
+                        .orElseGet(() -> new SqlParser(unknown::read)));
         ProgramIndex program = ConfiguredModule.index(module);
-        MappedTables.configure(program, naming.prefixes(), table -> false);
-        if (isOpenInViewOff) {
-            ConfiguredModule.disableOpenInView(program, file -> true);
-        }
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
                 .and(CompilerOptions.declared(state.errorProneOptions().getFlags()));
@@ -236,7 +247,10 @@ final class Compilation {
                             .mandatoryNote(
                                     null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
         }
-        JavaChecker made = new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
+        LocalDate today = LocalDate.now(ZoneId.systemDefault());
+        JavaChecker made = new JavaChecker(module, all, today, false);
+        dependOnDialect = (found, file) ->
+                unknown.refutable(found, file, parser -> new JavaChecker(modules.apply(parser), all, today, false));
         if (!all.claims().isEmpty()) {
             // Matching uses up the entries of a baseline, so looking ahead needs a second one.
             CompilerBaseline ahead = baselines.get();

@@ -2,6 +2,7 @@ package dev.fencing.javac;
 
 import com.google.errorprone.ErrorProneFlags;
 import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.sql.dialect.Drivers;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
@@ -9,6 +10,7 @@ import dev.fencing.table.TableOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -55,17 +57,22 @@ final class CompilerOptions {
     }
 
     /**
-     * Returns the parser for SQL strings. Without the option, a driver on the class path decides, unless that may be
-     * the class path of tests.
+     * Returns the parser for SQL strings, if the database is known. Without the option, a driver on the class path
+     * decides, unless that may be the class path of tests.
      *
      * @throws DeclarationException if the option names no dialect
      */
-    static SqlParser sqlParser(ErrorProneFlags flags, Set<Path> classPath) {
+    static Optional<SqlParser> sqlParser(ErrorProneFlags flags, Set<Path> classPath) {
         List<String> drivers = checksTests(flags)
                 ? List.of()
                 : Drivers.among(classPath.stream().map(Path::toString));
+        String option = flags.get(DIALECT).orElse("auto");
         try {
-            return SqlParser.forDialect(flags.get(DIALECT).orElse("auto"), drivers);
+            // The production driver may be in runtime scope, and H2 then does not count.
+            return Dialects.named(option).id().equals("auto")
+                            && drivers.stream().allMatch("h2"::equals)
+                    ? Optional.empty()
+                    : Optional.of(SqlParser.forDialect(option, drivers));
         } catch (IllegalArgumentException unknown) {
             throw new DeclarationException("The option -XepOpt:" + DIALECT + " is invalid. " + unknown.getMessage());
         }

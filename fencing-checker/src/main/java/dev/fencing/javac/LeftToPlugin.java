@@ -23,7 +23,7 @@ final class LeftToPlugin implements TaskListener {
 
     private final Log log;
     private int count;
-    private boolean needsSkippedFile;
+    private String needed = "another module or a mapper file";
 
     private LeftToPlugin(Log log) {
         this.log = log;
@@ -68,8 +68,20 @@ final class LeftToPlugin implements TaskListener {
                 remaining.add(finding);
             }
         }
-        needsSkippedFile |= !left.isEmpty();
+        if (!left.isEmpty()) {
+            needed = "a file that is not in this compilation";
+        }
         add(left.size());
+        return remaining;
+    }
+
+    /** The same for the findings that depend on the database. */
+    List<Finding> withoutDialect(List<Finding> findings, Set<Finding> left) {
+        List<Finding> remaining = new ArrayList<>(findings);
+        if (remaining.removeAll(left)) {
+            needed = "the dialect of your database";
+        }
+        add(findings.size() - remaining.size());
         return remaining;
     }
 
@@ -87,10 +99,7 @@ final class LeftToPlugin implements TaskListener {
                             "proc.messager",
                             "Fencing: javac left " + count + (count == 1 ? " possible write" : " possible writes")
                                     + " to the plugin, because the proof needs "
-                                    + (needsSkippedFile
-                                            ? "a file that is not in this compilation."
-                                            : "another module or a mapper file.")
-                                    + " Run mvn fencing:check or gradle fencingCheck."));
+                                    + needed + ". Run mvn fencing:check or gradle fencingCheck."));
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.BaseErrorProneJavaCompiler;
 import com.google.errorprone.scanner.ScannerSupplier;
+import dev.fencing.annotations.FencedWrite;
 import dev.fencing.table.TableIndex;
 import java.io.File;
 import java.io.IOException;
@@ -130,20 +131,85 @@ final class CompilationTest {
 
     @Test
     void aDriverOnTheClassPathDecidesTheDialect() throws IOException {
-        Path driver = folder.resolve("mysql-connector-j-9.0.jar");
-        new JarOutputStream(Files.newOutputStream(driver), new Manifest()).close();
-        Source quoted = new Source("A", """
+        Source quoted = executing("SELECT 1 # first; DELETE FROM inventory");
+
+        assertThat(errors(List.of(INVENTORY, "-cp", jar("mysql-connector-j-9.0")), List.of(), quoted))
+                .isEmpty();
+        assertThat(errors(List.of(INVENTORY, "-cp", jar("postgresql-42.7")), List.of(), quoted))
+                .hasSize(1);
+    }
+
+    /** The production driver is usually in runtime scope, even if H2 is not. */
+    @ParameterizedTest
+    @ValueSource(strings = {"library-1.0", "h2-2.3"})
+    void anErrorThatDependsOnAnUnknownDatabaseIsLeftToThePlugin(String library) throws IOException {
+        List<String> options = List.of(INVENTORY, "-cp", jar(library));
+
+        assertThat(errors(options, List.of(), updating("--reserved = 0,\\n", "", "epoch")))
+                .isEmpty();
+        assertThat(errors(options, List.of(), updating("", "# the main store\\n", "epoch")))
+                .isEmpty();
+        assertThat(errors(options, List.of(), executing("SELECT 1 # first; DELETE FROM inventory")))
+                .isEmpty();
+    }
+
+    @Test
+    void aWriteThatIsWrongOnEveryDatabaseStaysAnError() {
+        for (Source wrong : List.of(
+                updating("--reserved = 0,\\n", "OR sku = 'b'", "epoch"),
+                updating("--reserved = 0,\\n", "", "7"),
+                updating("", "# it's the main store\\n", "7"),
+                executing("UPDATE inventory SET name = 'men\\\\'s'"),
+                executing("DELETE FROM inventory # all of it"))) {
+            assertThat(errors(List.of(INVENTORY), List.of(), wrong)).isNotEmpty();
+        }
+    }
+
+    @Test
+    void theOptionLetsJavacDecideAnAmbiguousWrite() {
+        Source source = updating("", "# AND quantity > 0", "epoch");
+
+        assertThat(errors(List.of(INVENTORY, "-XepOpt:Fencing:Dialect=mysql"), List.of(), source))
+                .hasSize(1);
+    }
+
+    private static Source executing(String sql) {
+        return new Source("A", """
                 class A {
                   void run(java.sql.Statement sql) throws Exception {
-                    sql.execute("SELECT 1 # first; DELETE FROM inventory");
+                    sql.execute("%s");
                   }
                 }
-                """);
+                """.formatted(sql));
+    }
 
-        assertThat(errors(List.of(INVENTORY, "-cp", driver.toString()), List.of(), quoted))
-                .isEmpty();
-        assertThat(errors(List.of(INVENTORY, "-cp", folder.toString()), List.of(), quoted))
-                .hasSize(1);
+    private static Source updating(String inSet, String inWhere, String bound) {
+        return new Source("A", """
+                import dev.fencing.annotations.*;
+                class A {
+                  @FencedWrite("inventory")
+                  int run(java.sql.Connection connection, @FencingEpoch long epoch) throws Exception {
+                    var update = connection.prepareStatement(
+                        "UPDATE inventory SET quantity = 0, %s writer_epoch = ? WHERE sku = 'a' %s AND writer_epoch < ?");
+                    update.setLong(1, epoch);
+                    update.setLong(2, %s);
+                    return update.executeUpdate();
+                  }
+                }
+                """.formatted(inSet, inWhere, bound));
+    }
+
+    /** Returns a class path with the annotations and an empty jar. */
+    private String jar(String name) throws IOException {
+        Path jar = folder.resolve(name + ".jar");
+        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+        return jar
+                + File.pathSeparator
+                + FencedWrite.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .getPath();
     }
 
     @Test
@@ -249,8 +315,8 @@ final class CompilationTest {
                 List.of("-XDcompilePolicy=simple", "--should-stop=ifError=FLOW", "-d", folder.toString()));
         options.addAll(more);
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
-        CompilationTask task = new BaseErrorProneJavaCompiler(
-                        ScannerSupplier.fromBugCheckerClasses(UnfencedWrite.class))
+        CompilationTask task = new BaseErrorProneJavaCompiler(ScannerSupplier.fromBugCheckerClasses(
+                        UnfencedWrite.class, UnparsableSql.class, MissingEpochPredicate.class, EpochNotFromClaim.class))
                 .getTask(new StringWriter(), null, diagnostics, options, List.of(), List.of(files));
         if (!more.contains("-proc:none")) {
             task.setProcessors(processors);

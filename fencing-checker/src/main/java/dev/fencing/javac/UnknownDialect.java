@@ -1,0 +1,83 @@
+package dev.fencing.javac;
+
+import dev.fencing.code.JavaChecker;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.CodeSummary;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Severity;
+import dev.fencing.rule.classify.SqlShapes;
+import dev.fencing.rule.parse.DialectChooser;
+import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Reading;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.script.Statements;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which errors javac leaves to the plugin because it does not know the database. It sees neither a driver in
+ * runtime scope nor the plugin's option. So an error stands only if the code is wrong with each possible driver.
+ */
+final class UnknownDialect {
+
+    private final DialectChooser chooser = new DialectChooser("auto", List.of());
+    private final Map<Dialect, JavaChecker> checkers = new HashMap<>();
+
+    /** Whether databases disagree on some SQL that has been read. Without that, no further analysis is needed. */
+    private boolean isAmbiguous;
+
+    /** Returns the reading of a string for the main analysis. */
+    Reading read(SqlText text) {
+        Reading reading = chooser.of(text);
+        isAmbiguous = isAmbiguous
+                || (SqlShapes.hasClause(text.text())
+                        && !Statements.read(text, reading).ambiguous().isEmpty());
+        return reading;
+    }
+
+    /** Returns the errors of a file that some driver would remove. */
+    Set<Finding> refutable(List<Finding> findings, SourceFile file, Function<SqlParser, JavaChecker> newChecker) {
+        Set<Integer> places = errors(findings);
+        Set<Finding> refutable = new HashSet<>();
+        if (!isAmbiguous || places.isEmpty()) {
+            return refutable;
+        }
+        for (Dialect database : DialectChooser.POSSIBLE) {
+            JavaChecker checker = checkers.computeIfAbsent(
+                    database, key -> newChecker.apply(SqlParser.forDialect("auto", List.of(key.id()))));
+            List<Finding> others = checker.check(file).findings();
+            Set<Integer> kept = errors(others);
+            // The fault of a write may be shown elsewhere in its method, such as at a bound value.
+            Set<String> withOtherError = others.stream()
+                    .filter(each -> isError(each) && !places.contains(each.start()))
+                    .map(UnknownDialect::member)
+                    .collect(Collectors.toSet());
+            findings.stream()
+                    .filter(each ->
+                            isError(each) && !kept.contains(each.start()) && !withOtherError.contains(member(each)))
+                    .forEach(refutable::add);
+        }
+        return refutable;
+    }
+
+    private static Set<Integer> errors(List<Finding> findings) {
+        return findings.stream()
+                .filter(UnknownDialect::isError)
+                .map(Finding::start)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isError(Finding finding) {
+        return finding.rule().defaultSeverity() == Severity.ERROR;
+    }
+
+    private static String member(Finding finding) {
+        return finding.code().map(CodeSummary::member).orElse("");
+    }
+}
