@@ -80,7 +80,7 @@ public final class BaselineMatcher {
         this.occurrences = new Occurrences(names, baseline, view);
         this.pairing = new Pairing(current, view);
         this.legacy = new LegacyMatcher(baseline.filter(BaselineEntry::isLegacy), names, occurrences::file, view);
-        this.reclassified = new Reclassified(baseline, this::unused, view);
+        this.reclassified = new Reclassified(baseline, this::unused, occurrences, view);
         this.outOfView = new OutOfView(current, pairing, view);
     }
 

@@ -54,6 +54,7 @@ final class LegacyMatcher {
     private final Set<String> legacyPaths = new HashSet<>();
     private final UnaryOperator<String> names;
     private final Function<CallPaths.Place, Fingerprints> files;
+    private final Map<String, Fingerprints> ownFiles = new HashMap<>();
 
     /** The entries of the findings that are not about paths. */
     private final Map<Finding, List<BaselineEntry>> accepted = new HashMap<>();
@@ -163,7 +164,7 @@ final class LegacyMatcher {
     /** Takes the entry for the place at which a finding is shown. */
     private void takeOwn(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
-        Optional<BaselineEntry> entry = take(fingerprint)
+        Optional<BaselineEntry> entry = takeInAnyReading(fingerprint)
                 .or(() -> takeOfKotlinString(finding))
                 .or(() -> takeAsUnverifiable(fingerprint))
                 .or(() -> finding.paths().isEmpty()
@@ -185,6 +186,21 @@ final class LegacyMatcher {
                     .filter(each -> each.role() == Indirection.Role.FOLLOWED_LINK)
                     .ifPresent(any -> kept.add(entry.get()));
         }
+    }
+
+    private Optional<BaselineEntry> takeInAnyReading(Fingerprint fingerprint) {
+        String path = fingerprint.finding().path();
+        if (!byPath.containsKey(names.apply(path))) {
+            return Optional.empty();
+        }
+        Fingerprints file = ownFiles.computeIfAbsent(path, key -> new Fingerprints(path, fingerprint.text()));
+        for (Finding former : FormerFindings.of(fingerprint.finding())) {
+            Optional<BaselineEntry> entry = take(file.of(former));
+            if (entry.isPresent()) {
+                return entry;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Releases up to 0.7.0 could not read the name of a table after {@code {h-schema}}. */

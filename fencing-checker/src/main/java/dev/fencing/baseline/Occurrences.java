@@ -7,7 +7,6 @@ import dev.fencing.rule.CallPaths.Place;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Interleaving;
-import dev.fencing.rule.Rule;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.script.Statement;
@@ -195,9 +194,7 @@ final class Occurrences {
         Optional<CodeSummary> code = at.code().filter(each -> !each.hash().isEmpty());
         String today = hash(inBaseline(table), code.map(CodeSummary::hash).orElseGet(otherwise));
         return new Statement(
-                fingerprints.isEmpty() || fingerprints.contains(today)
-                        ? today
-                        : inFormerDialect(table, at, code.isPresent()).orElse(today),
+                formerFingerprints(table, at).findFirst().orElse(today),
                 code.map(CodeSummary::sql)
                         .or(() -> at.statement().map(StatementDigest::text))
                         .filter(sql -> !sql.isEmpty())
@@ -207,20 +204,28 @@ final class Occurrences {
                 at.start());
     }
 
-    /**
-     * Finds the fingerprint of a statement that ended elsewhere, or could not be parsed, in the dialect of an earlier
-     * release.
-     */
-    private Optional<String> inFormerDialect(String table, Finding at, boolean isInCode) {
-        return at.statement().stream()
-                .map(StatementDigest::formerHash)
-                .flatMap(former -> isInCode
-                        ? Stream.of(Stream.of(former))
-                        : Stream.of(at.rule(), Rule.UnparsableSql)
-                                .map(rule -> Stream.of(rule.id(), at.table().orElse(""), former)))
-                .map(parts -> hash(inBaseline(table), StatementDigest.of(parts).hash()))
-                .filter(fingerprints::contains)
-                .findFirst();
+    /** Returns the baseline's fingerprints for the {@link FormerFindings} of a finding. */
+    Stream<String> formerFingerprints(String table, Finding at) {
+        if (fingerprints.isEmpty() || at.statement().isEmpty()) {
+            return Stream.empty();
+        }
+        return FormerFindings.of(at).stream()
+                .map(former -> hash(inBaseline(table), formerHash(at, former)))
+                .filter(fingerprints::contains);
+    }
+
+    private static String formerHash(Finding at, Finding former) {
+        String sql = former.statement().orElseThrow().hash();
+        CodeSummary code = at.code().filter(each -> !each.hash().isEmpty()).orElse(null);
+        if (code == null) {
+            return StatementDigest.of(Stream.of(former.rule().id(), at.table().orElse(""), sql))
+                    .hash();
+        }
+        return former.statement().equals(at.statement())
+                ? code.hash()
+                : StatementDigest.of(Stream.concat(Stream.of(sql), code.computed().stream())
+                                .distinct())
+                        .hash();
     }
 
     private BaselineEntry entry(String path, Finding finding, String table, Statement statement, Owner owner) {

@@ -2,6 +2,7 @@ package dev.fencing.baseline;
 
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
@@ -26,13 +27,15 @@ final class Reclassified {
     private final List<BaselineEntry> ofEpochs;
     private final Map<String, List<BaselineEntry>> byFingerprint;
     private final ToIntFunction<BaselineEntry> unused;
+    private final Occurrences occurrences;
     private final SourceView view;
 
     /** The places at which each write has been accepted, so that a copy is not. */
     private final Map<BaselineEntry.Write, Set<Occurrence.Position>> accepted = new HashMap<>();
 
     /** @param unused tells how many of an entry's counts no other finding has taken */
-    Reclassified(Baseline baseline, ToIntFunction<BaselineEntry> unused, SourceView view) {
+    Reclassified(Baseline baseline, ToIntFunction<BaselineEntry> unused, Occurrences occurrences, SourceView view) {
+        this.occurrences = occurrences;
         this.view = view;
         this.byWrite = Stream.concat(ofRule(baseline, Rule.UnverifiableWrite), ofRule(baseline, Rule.UnfencedWrite))
                 .collect(Collectors.groupingBy(BaselineEntry::write));
@@ -54,7 +57,7 @@ final class Reclassified {
         return Stream.of(
                         ofStatement(found),
                         ofOtherClaimRule(found),
-                        ofUnparsable(found),
+                        ofOtherReading(found),
                         ofForeignEpoch(found),
                         ofFormer)
                 .flatMap(each -> each)
@@ -74,18 +77,44 @@ final class Reclassified {
         return atFreePlace(found, entries);
     }
 
-    /** A statement that could not be parsed in another dialect now gets its real rule. A job needs its own entry. */
-    private Stream<BaselineEntry> ofUnparsable(Occurrence found) {
+    /** A statement that was read differently may have had another rule and end. A job needs its own entry. */
+    private Stream<BaselineEntry> ofOtherReading(Occurrence found) {
         BaselineEntry today = found.entry();
-        List<BaselineEntry> entries = byFingerprint.getOrDefault(today.fingerprint(), List.of()).stream()
-                .filter(each -> each.rule().equals(Rule.UnparsableSql.id())
-                        && !each.rule().equals(today.rule())
-                        && each.write().equals(today.write()))
-                .filter(each -> each.caller().equals(today.caller())
-                        || each.owner().job().equals(Owner.ANY_CALLER)
-                        || (each.owner().isOfFinding() && !today.owner().isJob()))
+        Finding finding = found.finding().finding();
+        Set<String> rules = FormerFindings.of(finding).stream()
+                .map(each -> each.rule().id())
+                .collect(Collectors.toSet());
+        List<String> fingerprints = new ArrayList<>(List.of(today.fingerprint()));
+        // A further entry, as for a partner of the statement, has a fingerprint of its own.
+        List<String> former = occurrences
+                .formerFingerprints(finding.table().orElse(""), finding)
                 .toList();
-        return atFreePlace(found, entries);
+        if (former.contains(today.fingerprint())) {
+            fingerprints.addAll(former);
+        }
+        for (String fingerprint : fingerprints) {
+            List<BaselineEntry> entries = byFingerprint.getOrDefault(fingerprint, List.of()).stream()
+                    .filter(each -> (rules.contains(each.rule()) || each.rule().equals(Rule.UnparsableSql.id()))
+                            && !(each.rule().equals(today.rule()) && fingerprint.equals(today.fingerprint()))
+                            && (isInPlace(each, found)
+                                    || found.former()
+                                            .filter(old -> isInPlace(each, old))
+                                            .isPresent()))
+                    .filter(each -> each.caller().equals(today.caller())
+                            || each.owner().job().equals(Owner.ANY_CALLER)
+                            || (each.owner().isOfFinding() && !today.owner().isJob()))
+                    .toList();
+            List<BaselineEntry> free = atFreePlace(found, entries).toList();
+            if (!free.isEmpty()) {
+                return free.stream();
+            }
+        }
+        return Stream.empty();
+    }
+
+    private static boolean isInPlace(BaselineEntry entry, Occurrence found) {
+        return entry.owner().source().equals(found.entry().owner().source())
+                && entry.owner().writer().equals(found.entry().owner().writer());
     }
 
     private static boolean isAlike(String rule, String other) {
@@ -140,7 +169,11 @@ final class Reclassified {
     private Stream<BaselineEntry> atFreePlace(Occurrence found, List<BaselineEntry> candidates) {
         List<BaselineEntry> entries =
                 candidates.stream().filter(each -> unused.applyAsInt(each) > 0).toList();
-        Set<Occurrence.Position> places = accepted.computeIfAbsent(found.entry().write(), key -> new HashSet<>());
+        if (entries.isEmpty()) {
+            return Stream.empty();
+        }
+        Set<Occurrence.Position> places =
+                accepted.computeIfAbsent(entries.get(0).write(), key -> new HashSet<>());
         if (places.size() < entries.stream().mapToLong(unused::applyAsInt).sum()) {
             places.add(found.position());
         }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param calledJobs the files of the jobs that it calls, whose modules a finding about that call concerns too
  * @param epochOrigin a text that the findings about one epoch share within their file; empty for other findings
  * @param callees for a call that changes an entity, the methods that it resolves to, named like {@code member}
+ * @param computed the hashes of the code that computes parts of its statement, which {@code hash} covers too
  */
 public record CodeSummary(
         String member,
@@ -26,7 +27,21 @@ public record CodeSummary(
         Optional<List<CallPaths.Entry>> jobs,
         List<String> calledJobs,
         String epochOrigin,
-        List<String> callees) {
+        List<String> callees,
+        List<String> computed) {
+
+    public CodeSummary(
+            String member,
+            String hash,
+            String sql,
+            boolean opaque,
+            String operation,
+            Optional<List<CallPaths.Entry>> jobs,
+            List<String> calledJobs,
+            String epochOrigin,
+            List<String> callees) {
+        this(member, hash, sql, opaque, operation, jobs, calledJobs, epochOrigin, callees, List.of());
+    }
 
     public CodeSummary(
             String member,
@@ -61,23 +76,24 @@ public record CodeSummary(
     }
 
     public CodeSummary as(String entityOperation) {
-        return new CodeSummary(member, hash, sql, opaque, entityOperation, jobs, calledJobs, epochOrigin, callees);
+        return new CodeSummary(
+                member, hash, sql, opaque, entityOperation, jobs, calledJobs, epochOrigin, callees, computed);
     }
 
     public CodeSummary runBy(List<CallPaths.Entry> paths) {
         return new CodeSummary(
-                member, hash, sql, opaque, operation, Optional.of(paths), calledJobs, epochOrigin, callees);
+                member, hash, sql, opaque, operation, Optional.of(paths), calledJobs, epochOrigin, callees, computed);
     }
 
     public CodeSummary calling(List<String> jobFiles) {
-        return new CodeSummary(member, hash, sql, opaque, operation, jobs, jobFiles, epochOrigin, callees);
+        return new CodeSummary(member, hash, sql, opaque, operation, jobs, jobFiles, epochOrigin, callees, computed);
     }
 
     public CodeSummary ofEpoch(String origin) {
-        return new CodeSummary(member, hash, sql, opaque, operation, jobs, calledJobs, origin, callees);
+        return new CodeSummary(member, hash, sql, opaque, operation, jobs, calledJobs, origin, callees, computed);
     }
 
     public CodeSummary madeBy(List<String> methods) {
-        return new CodeSummary(member, hash, sql, opaque, operation, jobs, calledJobs, epochOrigin, methods);
+        return new CodeSummary(member, hash, sql, opaque, operation, jobs, calledJobs, epochOrigin, methods, computed);
     }
 }

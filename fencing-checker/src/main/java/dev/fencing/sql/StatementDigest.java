@@ -21,11 +21,16 @@ import java.util.stream.Stream;
  * @param text the beginning of the SQL on one line, for people to read; {@link #equals} ignores it
  * @param holes the source offsets of the parts that are computed at run time; {@link #equals} ignores them
  * @param whole all of the SQL, if it is a string that a program runs; {@link #equals} ignores it
- * @param formerHash the hash in baselines up to release 0.12.0, which may have ended the statement elsewhere because it
- *     read another dialect; {@link #equals} ignores it
+ * @param formerHashes the hashes of the statement as earlier releases read it; empty if they saw the same tokens, or no
+ *     such statement. For internal use; {@link #equals} ignores it
  */
 public record StatementDigest(
-        String hash, boolean complete, String text, List<Integer> holes, Optional<SqlText> whole, String formerHash) {
+        String hash,
+        boolean complete,
+        String text,
+        List<Integer> holes,
+        Optional<SqlText> whole,
+        List<String> formerHashes) {
 
     private static final int LONGEST_TEXT = 200;
 
@@ -34,6 +39,18 @@ public record StatementDigest(
 
     public StatementDigest {
         holes = List.copyOf(holes);
+        formerHashes = List.copyOf(formerHashes);
+    }
+
+    /** Creates a digest that had one other hash in earlier releases. */
+    public StatementDigest(
+            String hash,
+            boolean complete,
+            String text,
+            List<Integer> holes,
+            Optional<SqlText> whole,
+            String formerHash) {
+        this(hash, complete, text, holes, whole, formerHash.equals(hash) ? List.of() : List.of(formerHash));
     }
 
     /** Creates a digest that is the same in all releases. */
@@ -93,7 +110,14 @@ public record StatementDigest(
                 text.length() < other.text.length() ? other.text : text,
                 Stream.concat(holes.stream(), other.holes.stream()).distinct().toList(),
                 Optional.empty(),
-                of(Stream.of(formerHash, other.formerHash)).hash);
+                formerHashes.isEmpty() && other.formerHashes.isEmpty()
+                        ? List.of()
+                        : List.of(of(Stream.of(formerHash(), other.formerHash())).hash));
+    }
+
+    /** Returns the hash in baselines up to release 0.12.0, which may have ended the statement elsewhere. */
+    public String formerHash() {
+        return formerHashes.isEmpty() ? hash : formerHashes.get(0);
     }
 
     /** Returns a copy for SQL that only stands in for what a library generates. */

@@ -116,16 +116,23 @@ public final class CodeSummaries {
                         .distinct()
                         .map(hole ->
                                 computed(member.in().file(), hole, callers).orElseGet(() -> operation(member, at)));
+        List<String> computed = code.toList();
         return new CodeSummary(
                 name(member),
-                StatementDigest.of(Stream.concat(sql.stream().map(StatementDigest::hash), code)
+                StatementDigest.of(Stream.concat(sql.stream().map(StatementDigest::hash), computed.stream())
                                 .distinct())
                         .hash(),
                 sql.stream()
                         .map(StatementDigest::text)
                         .max(Comparator.comparingInt(String::length))
                         .orElse(""),
-                opaque);
+                opaque,
+                "",
+                Optional.empty(),
+                List.of(),
+                "",
+                List.of(),
+                computed);
     }
 
     /** Hashes the expression that supplies the part of a statement at a position. */

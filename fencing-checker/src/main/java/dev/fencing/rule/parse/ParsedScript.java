@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A SQL text that is being checked, with its file, the index of its migration, and a {@link Step} for each statement.
@@ -86,8 +87,12 @@ public final class ParsedScript {
         return sql.storedDigest(part);
     }
 
-    public Map<Integer, Tokens> formerExtents() {
-        return sql.formerExtents();
+    public boolean wasReadDifferently() {
+        return sql.wasReadDifferently();
+    }
+
+    public void forEachFormerExtent(Predicate<Tokens> wanted, Consumer<Tokens> action) {
+        sql.forEachFormerExtent(wanted, action);
     }
 
     public SqlSource source() {

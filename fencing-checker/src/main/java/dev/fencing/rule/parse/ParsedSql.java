@@ -147,23 +147,31 @@ public final class ParsedSql {
         return StatementDigest.of(same.text(), same.start(), same.end(), stored.fingerprintDialect());
     }
 
+    /** Whether the dialect of the fingerprints, in which releases up to 0.12.0 read the text, may see other tokens. */
+    boolean wasReadDifferently() {
+        return !fingerprintDialect().id().equals(dialect.id())
+                || !substituted().split().ambiguous().isEmpty();
+    }
+
     /**
-     * Returns the extents of the writes, by their source offsets, as the dialect of the fingerprints reads them. It is
-     * empty if they are the same as in this reading, or if the text is long.
+     * Visits the statements, their writes and their schema changes in the dialect of the fingerprints.
+     *
+     * @param wanted selects the statements of a long text, so that a dump is not parsed twice
      */
-    Map<Integer, Tokens> formerExtents() {
-        Map<Integer, Tokens> extents = new HashMap<>();
+    void forEachFormerExtent(Predicate<Tokens> wanted, Consumer<Tokens> action) {
         Dialect former = fingerprintDialect();
-        if (isShort()
-                && !(former.id().equals(dialect.id())
-                        && substituted().split().ambiguous().isEmpty())) {
-            for (Statement statement : Statements.split(substitutedText(), former)) {
-                ParsedStatement parsed = WriteFinder.parse(statement, former);
-                parsed.writes()
-                        .forEach(write -> extents.putIfAbsent(ParsedScript.start(write.at()), parsed.extentOf(write)));
+        for (Statement statement : Statements.split(substitutedText(), former)) {
+            if (isShort() || wanted.test(statement.tokens())) {
+                RowChunks.forEach(statement, former, chunk -> {
+                    ParsedStatement parsed = WriteFinder.parse(chunk, former);
+                    parsed.writes().forEach(write -> action.accept(parsed.extentOf(write)));
+                    if (!chunk.dataOnly()) {
+                        SchemaChanges.in(parsed, former).forEach(change -> action.accept(change.at()));
+                    }
+                    action.accept(chunk.tokens());
+                });
             }
         }
-        return extents;
     }
 
     private int tokensBefore(int offset) {

@@ -4,9 +4,13 @@ import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
-import dev.fencing.sql.Tokens;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,16 +22,19 @@ final class Digests {
     private static final int MAX_PASSES = 32;
 
     private final ParsedScript script;
+    private final NavigableSet<Integer> findings;
     private @Nullable Dialect dialect;
-    private @Nullable Map<Integer, Tokens> formerExtents;
+    private @Nullable Map<Integer, Set<Extent>> formerExtents;
     private final IdentityHashMap<SqlText, Long> hashedLength = new IdentityHashMap<>();
     private final IdentityHashMap<SqlText, StatementDigest> wholeTextDigests = new IdentityHashMap<>();
 
-    Digests(ParsedScript script) {
+    /** @param findings the source offsets of the findings */
+    Digests(ParsedScript script, NavigableSet<Integer> findings) {
         this.script = script;
+        this.findings = findings;
     }
 
-    private StatementDigest of(Extent extent) {
+    StatementDigest of(Extent extent) {
         SqlText text = extent.text();
         long length = (long) extent.to() - extent.from();
         // Hashing many overlapping statements would take quadratic time. So after MAX_PASSES times the text's length
@@ -38,28 +45,40 @@ final class Digests {
                 : wholeTextDigests.computeIfAbsent(text, all -> StatementDigest.of(all, 0, all.length(), dialect()));
     }
 
-    /** Returns the digest of the write at a source offset, with the hash that it had in another dialect. */
-    StatementDigest of(Extent extent, int start) {
-        if (formerExtents == null) {
-            formerExtents = script.formerExtents();
-        }
+    /** Returns the digest of a finding, with the hashes that it had in earlier releases. */
+    StatementDigest withFormerHashes(Extent extent) {
         StatementDigest digest = of(extent);
-        Tokens former = formerExtents.get(start);
-        // The writes of a constant share one source offset, so the offset in the text must agree too.
-        if (former == null
-                || !former.text().equals(extent.text())
-                || former.start() != extent.from()
-                || former.end() == extent.to()) {
-            return digest;
+        Set<String> hashes = new LinkedHashSet<>();
+        for (Extent former : formerExtents().getOrDefault(extent.text().sourceOffset(extent.from()), Set.of())) {
+            // The writes of a constant share one source offset, so the offset in the text must agree too.
+            if (!former.text().equals(extent.text()) || former.from() != extent.from()) {
+                continue;
+            }
+            if (former.to() != extent.to()) {
+                hashes.add(of(former).hash());
+            } else if (!StatementDigest.of(extent.text(), extent.from(), extent.to(), script.dialect())
+                    .equals(digest)) {
+                // It ended at the same place, but with other tokens it may have broken another rule.
+                hashes.add(digest.hash());
+            }
         }
         return new StatementDigest(
-                digest.hash(),
-                digest.complete(),
-                digest.text(),
-                digest.holes(),
-                digest.whole(),
-                StatementDigest.of(former.text(), former.start(), former.end(), dialect())
-                        .hash());
+                digest.hash(), digest.complete(), digest.text(), digest.holes(), digest.whole(), List.copyOf(hashes));
+    }
+
+    private Map<Integer, Set<Extent>> formerExtents() {
+        if (formerExtents == null) {
+            Map<Integer, Set<Extent>> found = new HashMap<>();
+            if (script.wasReadDifferently()) {
+                script.forEachFormerExtent(
+                        each -> !findings.subSet(ParsedScript.start(each), ParsedScript.end(each))
+                                .isEmpty(),
+                        each -> found.computeIfAbsent(ParsedScript.start(each), start -> new LinkedHashSet<>())
+                                .add(Extent.of(each)));
+            }
+            formerExtents = found;
+        }
+        return formerExtents;
     }
 
     private Dialect dialect() {

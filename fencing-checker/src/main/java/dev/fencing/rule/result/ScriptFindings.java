@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Turns the pending results of one script into findings and write sites. */
 public final class ScriptFindings {
@@ -23,14 +25,16 @@ public final class ScriptFindings {
     private final ParsedScript script;
     private final Digests digests;
 
-    private ScriptFindings(ParsedScript script) {
+    private ScriptFindings(ParsedScript script, List<PendingResult> results) {
+        NavigableSet<Integer> starts = new TreeSet<>();
+        results.stream().filter(PendingResult::isViolation).forEach(each -> starts.add(each.start()));
         this.script = script;
-        this.digests = new Digests(script);
+        this.digests = new Digests(script, starts);
     }
 
     /** Returns the findings in source order, and a site for every write. */
     public static CheckResult of(ParsedScript script, List<PendingResult> results, Exemptions exemptions) {
-        return new ScriptFindings(script).build(results, exemptions);
+        return new ScriptFindings(script, results).build(results, exemptions);
     }
 
     private CheckResult build(List<PendingResult> results, Exemptions exemptions) {
@@ -64,7 +68,7 @@ public final class ScriptFindings {
                 .at(script.path(), result.start(), result.end(), result.table())
                 .through(result.indirection());
         return result.extents().stream()
-                .map(extent -> digests.of(extent, result.start()))
+                .map(digests::withFormerHashes)
                 .reduce(StatementDigest::and)
                 .map(finding::about)
                 .orElse(finding);

@@ -94,7 +94,9 @@ final class Splitter {
     }
 
     private void begin() {
-        listsTables = (scanner.isWord("TRUNCATE") || scanner.isWord("DROP")) && !dialect.semicolonsAreOptional();
+        // Baselines hash the statements of the plain dialects, which must end where they always did.
+        listsTables =
+                scanner.isAnyWord("TRUNCATE", "DROP") && !dialect.semicolonsAreOptional() && dialect instanceof Reading;
         first = scanner.start;
         copies = scanner.isWord("COPY");
         plainDml.begin(scanner);

@@ -1,0 +1,41 @@
+package dev.fencing.baseline;
+
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
+import dev.fencing.sql.StatementDigest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Tells how earlier releases may have reported a statement that they read differently. Without MySQL's escapes,
+ * {@code SET name = 'Baker\'s';} has an unclosed string, so it could not be parsed and ended with the file.
+ */
+final class FormerFindings {
+
+    private FormerFindings() {}
+
+    /**
+     * Returns a finding with each hash and rule that it may have had. Today's hash comes last, because that entry may
+     * belong to a copy of the statement which was always read correctly.
+     */
+    static List<Finding> of(Finding finding) {
+        StatementDigest sql = finding.statement().orElse(null);
+        if (sql == null) {
+            return List.of(finding);
+        }
+        List<Rule> rules = new ArrayList<>(List.of(finding.rule(), Rule.UnparsableSql));
+        if (!sql.formerHashes().isEmpty() || finding.rule() == Rule.UnparsableSql) {
+            // The entry of a warning accepts no error: that release did not see the fault.
+            Stream.of(Rule.values())
+                    .filter(rule -> rule.defaultSeverity() == Severity.ERROR)
+                    .forEach(rules::add);
+        }
+        return Stream.concat(sql.formerHashes().stream(), Stream.of(sql.hash()))
+                .distinct()
+                .map(hash -> finding.about(new StatementDigest(hash, sql.complete())))
+                .flatMap(former -> rules.stream().distinct().map(former::as))
+                .toList();
+    }
+}
