@@ -3,6 +3,7 @@ package dev.fencing.sql;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  *
  * @param others the databases that may run the text instead
  * @param stored returns the dialect in which baselines hash the text
+ * @param formerHashes returns the hashes of the write at a source offset, if earlier releases split its file elsewhere
  */
 public record Reading(
         Dialect database,
@@ -20,7 +22,8 @@ public record Reading(
         List<Dialect> others,
         ScriptRunner runner,
         boolean backslashEscapes,
-        Supplier<Dialect> stored)
+        Supplier<Dialect> stored,
+        IntFunction<List<String>> formerHashes)
         implements Dialect {
 
     /** What decided the database. */
@@ -33,11 +36,15 @@ public record Reading(
     }
 
     public Reading on(Dialect other) {
-        return new Reading(other, basis, others, runner, other.backslashEscapes(), stored);
+        return new Reading(other, basis, others, runner, other.backslashEscapes(), stored, formerHashes);
     }
 
     public Reading withBackslashEscapes(boolean escapes) {
-        return new Reading(database, basis, others, runner, escapes, stored);
+        return new Reading(database, basis, others, runner, escapes, stored, formerHashes);
+    }
+
+    public Reading withFormerHashes(IntFunction<List<String>> hashes) {
+        return new Reading(database, basis, others, runner, backslashEscapes, stored, hashes);
     }
 
     /** Returns a phrase for reports, such as "as mysql, from the driver". */
@@ -163,9 +170,8 @@ public record Reading(
     }
 
     @Override
-    public boolean selectIntoCreatesTable(
-            boolean inRoutine) { // A script with this syntax is meant for another database than the driver's, and must
-        // not lose its write.
+    public boolean selectIntoCreatesTable(boolean inRoutine) {
+        // A script with this syntax is meant for another database than the driver's, and must not lose its write.
         return database.selectIntoCreatesTable(inRoutine) || (basis == Basis.DRIVER && !inRoutine);
     }
 
@@ -175,7 +181,8 @@ public record Reading(
     }
 
     @Override
-    public boolean updatesThroughQueries() { // As with SELECT INTO.
+    public boolean updatesThroughQueries() {
+        // As with SELECT INTO.
         return database.updatesThroughQueries() || basis == Basis.DRIVER;
     }
 

@@ -337,8 +337,6 @@ public final class InputReader {
     }
 
     private List<SqlSource> sources(TextFile file, InitScripts init) {
-        return init.withSemicolons(file.file(), ledger.project().filter(file.file(), SqlText.of(file.chars()))).stream()
-                .map(text -> new SqlSource(file.path(), text, dialects.of(file.path(), text, init.runner(file.file()))))
-                .toList();
+        return init.sources(file, ledger.project().filter(file.file(), SqlText.of(file.chars())), dialects);
     }
 }

@@ -143,7 +143,7 @@ public final class DialectChooser {
     private record Candidate(SqlText sql, Optional<Dialect> stored, ScriptRunner runner) implements Supplier<Dialect> {
 
         Reading as(Dialect database, Basis basis, List<Dialect> others) {
-            return new Reading(database, basis, others, runner, database.backslashEscapes(), this);
+            return new Reading(database, basis, others, runner, database.backslashEscapes(), this, start -> List.of());
         }
 
         String beginning() {

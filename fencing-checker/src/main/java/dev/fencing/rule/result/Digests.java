@@ -2,6 +2,7 @@ package dev.fencing.rule.result;
 
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
 import java.util.HashMap;
@@ -61,6 +62,9 @@ final class Digests {
                 // It ended at the same place, but with other tokens it may have broken another rule.
                 hashes.add(digest.hash());
             }
+        }
+        if (script.dialect() instanceof Reading reading) {
+            hashes.addAll(reading.formerHashes().apply(extent.text().sourceOffset(extent.from())));
         }
         return new StatementDigest(
                 digest.hash(), digest.complete(), digest.text(), digest.holes(), digest.whole(), List.copyOf(hashes));

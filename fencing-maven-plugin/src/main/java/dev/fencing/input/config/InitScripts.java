@@ -1,8 +1,14 @@
 package dev.fencing.input.config;
 
 import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.format.DialectChoice;
+import dev.fencing.input.format.Separators;
+import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.rule.result.FormerSplits;
+import dev.fencing.sql.Dialect;
 import dev.fencing.sql.ScriptRunner;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,11 +30,11 @@ public final class InitScripts {
      */
     private static final Pattern VARIABLE_IN_FOLDER = Pattern.compile("(?<=\\w/)\\$\\{[^{}]*+}");
 
-    /** Matches the strings and comments in which Spring looks for no separator. */
-    private static final String SKIPPED = "'(?:[^'\\\\]++|\\\\.)*+'?|\"[^\"]*+\"?|--[^\\n]*+|/\\*.*?(?:\\*/|\\z)";
+    /** For Spring, a string that is never closed reaches to the end of the script. */
+    private static final String SKIPPED = Separators.SKIPPED + "|['\"].*";
 
     /** The end of a line comment is no separator. */
-    private static final Pattern LINE_ENDS = Pattern.compile("(?s)(\\r?\\n)|--[^\\n]*+\\n|" + SKIPPED);
+    private static final String LINE_ENDS = "(\\r?\\n)|--[^\\n]*+\\n|";
 
     /** The separator with which Spring sends a script as one statement. */
     private static final String WHOLE_SCRIPT = "^^^ END OF SCRIPT ^^^";
@@ -78,34 +85,57 @@ public final class InitScripts {
         return List.copyOf(runs.keySet());
     }
 
-    /** Returns the text of a script with semicolons for its separators, once for each separator that it runs with. */
-    public List<SqlText> withSemicolons(Path file, SqlText text) {
-        List<SqlText> texts = runs.getOrDefault(file, List.of()).stream()
+    /** Returns a script with semicolons for its separators, once for each separator that it runs with. */
+    public List<SqlSource> sources(TextFile file, SqlText text, DialectChoice dialects) {
+        if (!runs.containsKey(file.file())) {
+            return List.of(new SqlSource(file.path(), text, dialects.of(file.path(), text, ScriptRunner.CLIENT)));
+        }
+        Function<SqlText, SqlSource> read =
+                each -> new SqlSource(file.path(), each, dialects.of(file.path(), each, ScriptRunner.SPRING));
+        List<SqlSource> sources = new ArrayList<>();
+        for (String separator : separators(file.file())) {
+            SqlText split = Separators.withSemicolons(text, tokens(text, separator, SKIPPED));
+            Dialect dialect = FormerSplits.addTo(
+                    read.apply(split).dialect(),
+                    () -> formerTexts(text, separator)
+                            .filter(former -> CharSequence.compare(former.chars(), split.chars()) != 0)
+                            .map(read)
+                            .toList());
+            sources.add(new SqlSource(file.path(), split, dialect));
+        }
+        return sources;
+    }
+
+    private List<String> separators(Path file) {
+        return runs.getOrDefault(file, List.of()).stream()
                 .map(settings -> settings.value("separator")
                         .filter(mark -> !mark.isEmpty())
                         .orElse(";"))
                 .distinct()
-                .map(mark -> withSemicolons(text, mark))
                 .toList();
-        return texts.isEmpty() ? List.of(text) : texts;
     }
 
-    private static SqlText withSemicolons(SqlText text, String separator) {
-        Pattern separators = Pattern.compile("(?s)(" + Pattern.quote(separator) + ")|" + SKIPPED);
-        if (!separator.equals(WHOLE_SCRIPT)
-                && separators.matcher(text.chars()).results().noneMatch(token -> token.start(1) >= 0)) {
-            // Spring then splits at line ends.
-            return text.replace(
-                    LINE_ENDS, token -> Optional.ofNullable(token.group(1)).map(end -> ";" + end));
-        }
-        return separator.equals(";")
-                ? text
-                : text.replace(
-                        separators, token -> Optional.ofNullable(token.group(1)).map(mark -> ";"));
+    /** Spring splits a script at its line ends if it finds no separator. */
+    private static String tokens(SqlText text, String separator, String skipped) {
+        String tokens = "(?s)(" + Pattern.quote(separator) + ")|" + skipped;
+        boolean isFound =
+                Pattern.compile(tokens).matcher(text.chars()).results().anyMatch(each -> each.start(1) >= 0);
+        return isFound || separator.equals(WHOLE_SCRIPT) ? tokens : "(?s)" + LINE_ENDS + skipped;
     }
 
-    public ScriptRunner runner(Path file) {
-        return runs.containsKey(file) ? ScriptRunner.SPRING : ScriptRunner.CLIENT;
+    /**
+     * Returns the texts that earlier releases read. The first ones knew no separator, and 0.13.0 added the line ends.
+     */
+    private static Stream<SqlText> formerTexts(SqlText text, String separator) {
+        String skipped = Separators.FORMERLY_SKIPPED;
+        Stream<SqlText> split = Stream.of(
+                        "(?s)(" + Pattern.quote(separator) + ")|" + skipped, tokens(text, separator, skipped))
+                .distinct()
+                .map(tokens -> text.replace(
+                        Pattern.compile(tokens),
+                        token -> Optional.ofNullable(token.group(1))
+                                .map(mark -> mark.equals(separator) ? ";" : ";" + mark)));
+        return Stream.concat(Stream.of(text), split);
     }
 
     private static List<Path> usual(String kind, Settings settings, InputLedger ledger) {

@@ -8,6 +8,7 @@ import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.rule.result.FormerSplits;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.ScriptRunner;
 import dev.fencing.sql.SqlSource;
@@ -237,10 +238,17 @@ final class ChangeSetReader {
     private List<SqlSource> text(
             ChangeSet set, DocumentNode change, TextFile file, SqlText body, SqlText fileComments, SqlText comments) {
         SqlText text = set.properties().expand(SqlChanges.statement(change, body));
-        Dialect dialect = dialect(set, change, file, text);
+        String delimiter = change.value("endDelimiter").orElse(";");
+        List<SqlText> parts = Delimiters.split(text, delimiter, !change.isFalse("splitStatements"));
+        Dialect chosen = dialect(set, change, file, text);
+        Dialect dialect = FormerSplits.addTo(
+                chosen,
+                () -> Delimiters.formerParts(text, delimiter, parts, chosen).stream()
+                        .map(part -> new SqlSource(file.path(), part, chosen))
+                        .toList());
         SqlText header = LineComments.before(text.chars(), 0, "--").within(text);
         List<SqlSource> sources = new ArrayList<>();
-        for (SqlText part : Delimiters.split(text, change.value("endDelimiter").orElse(";"), dialect)) {
+        for (SqlText part : parts) {
             sources.add(new SqlSource(
                     file.path(), join(fileComments, sources.isEmpty() ? comments : header, part), dialect));
         }

@@ -1,11 +1,13 @@
 package dev.fencing.input.liquibase;
 
+import dev.fencing.input.format.Separators;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Splits the SQL of a Liquibase change at its {@code endDelimiter}, such as {@code GO} or {@code /}. Delimiters in
@@ -19,28 +21,61 @@ final class Delimiters {
      */
     private static final Pattern LINE_ANCHORS = Pattern.compile("\\\\[nrs][*+?]?|^\\^(?=.)|(?<=[^$\\\\])\\$$");
 
-    private static final String SKIPPED = "'(?:[^'\\\\]++|\\\\.)*+'?|\"[^\"]*+\"?|--[^\\r\\n]*+|/\\*.*?(?:\\*/|\\z)";
+    /** Liquibase also knows names in backticks. */
+    private static final String SKIPPED = Separators.SKIPPED + "|`[^`\\r\\n]++`";
+
+    /**
+     * Matches where Liquibase splits by default, outside a block. The lexer itself handles a line that has only
+     * {@code GO} or {@code /}.
+     */
+    private static final String USUAL =
+            "(?im)(;|^(?:GO(?=[ \\t]++[a-z])|/(?=[ \\t]*+(?:[a-z]|--))))|\\bBEGIN\\b.*?(?:\\bEND\\b|\\z)|" + SKIPPED;
 
     private Delimiters() {}
 
-    static List<SqlText> split(SqlText text, String delimiter, Dialect dialect) {
+    /** @param splits whether Liquibase splits the text at all */
+    static List<SqlText> split(SqlText text, String delimiter, boolean splits) {
+        String end = end(delimiter);
+        return end.isEmpty() && splits
+                ? split(Separators.withSemicolons(text, USUAL), end, SKIPPED)
+                : split(text, end, SKIPPED);
+    }
+
+    /** Returns the parts that releases 0.12.0 and 0.13.0 read, unless they are today's. */
+    static List<SqlText> formerParts(SqlText text, String delimiter, List<SqlText> parts, Dialect dialect) {
+        String end = end(delimiter);
+        boolean hadRemarks =
+                !end.isEmpty() && (dialect.hashBeginsComment() || dialect.id().equals("auto"));
+        String remark = hadRemarks ? "#(?![>{])(?:(?!" + end + ")[^\\r\\n])*+|" : "";
+        List<String> today = parts.stream().map(SqlText::text).toList();
+        return Stream.of("", remark)
+                .distinct()
+                .map(first -> split(text, end, first + Separators.FORMERLY_SKIPPED))
+                .filter(former -> !former.stream().map(SqlText::text).toList().equals(today))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns the pattern of a delimiter; empty for the semicolon. */
+    private static String end(String delimiter) {
         String mark = LINE_ANCHORS
                 .matcher(delimiter.strip())
                 .replaceAll("")
                 .replace("\\", "")
                 .strip();
         if (mark.isEmpty() || mark.equals(";")) {
-            return text.chars().isBlank() ? List.of() : List.of(text);
+            return "";
         }
-        String end = mark.equals("/")
+        return mark.equals("/")
                 ? "^[ \\t]*+/(?=[ \\t]*+$)"
                 : mark.matches("\\w+") ? "\\b" + mark + "\\b" : Pattern.quote(mark);
-        // An apostrophe in one of MySQL's # comments opens no string.
-        String remark = dialect.hashBeginsComment() || dialect.id().equals("auto")
-                ? "#(?![>{])(?:(?!" + end + ")[^\\r\\n])*+|"
-                : "";
-        Matcher token =
-                Pattern.compile("(?ims)(" + end + ")|" + remark + SKIPPED).matcher(text.chars());
+    }
+
+    private static List<SqlText> split(SqlText text, String end, String skipped) {
+        if (end.isEmpty()) {
+            return text.chars().isBlank() ? List.of() : List.of(text);
+        }
+        Matcher token = Pattern.compile("(?ims)(" + end + ")|" + skipped).matcher(text.chars());
         List<SqlText> parts = new ArrayList<>();
         int from = 0;
         while (token.find()) {

@@ -1,0 +1,51 @@
+package dev.fencing.rule.result;
+
+import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Reading;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.Tokens;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Hashes the writes of a file as earlier releases split it, so that their baselines still match. */
+public final class FormerSplits {
+
+    private final Supplier<List<SqlSource>> sources;
+    private @Nullable Map<Integer, List<String>> hashes;
+
+    private FormerSplits(Supplier<List<SqlSource>> sources) {
+        this.sources = sources;
+    }
+
+    /** Adds the former parts of a text to its dialect. They are read once, and only if the text has a finding. */
+    public static Dialect addTo(Dialect dialect, Supplier<List<SqlSource>> sources) {
+        return dialect instanceof Reading reading ? reading.withFormerHashes(new FormerSplits(sources)::at) : dialect;
+    }
+
+    private synchronized List<String> at(int start) {
+        if (hashes == null) {
+            Map<Integer, List<String>> found = new HashMap<>();
+            sources.get().forEach(source -> read(ParsedScript.of(source, 0), found));
+            hashes = found;
+        }
+        return hashes.getOrDefault(start, List.of());
+    }
+
+    private static void read(ParsedScript script, Map<Integer, List<String>> found) {
+        Digests digests = new Digests(script, new TreeSet<>());
+        Consumer<Tokens> add = extent -> found.computeIfAbsent(ParsedScript.start(extent), start -> new ArrayList<>())
+                .add(digests.of(Extent.of(extent)).hash());
+        script.forEachFormerExtent(statement -> true, add);
+        script.forEachStep(step -> {
+            step.writes().forEach(write -> add.accept(step.statement().extentOf(write)));
+            step.changes().forEach(change -> add.accept(change.at()));
+        });
+    }
+}

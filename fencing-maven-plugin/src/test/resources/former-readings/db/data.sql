@@ -1,0 +1,2 @@
+DELETE FROM inventory WHERE name = "3\" nail"@@
+SELECT 1@@
