@@ -88,6 +88,7 @@ record BuilderTerms(QueryBuilderModel builders) {
 
     private boolean isValue(Expression argument) {
         return argument instanceof Expression.Value
+                || argument instanceof Expression.Concatenation
                 || builders.body()
                         .types()
                         .of(argument)
