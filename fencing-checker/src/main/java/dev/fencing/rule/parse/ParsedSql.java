@@ -12,6 +12,7 @@ import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.dialect.DialectHints;
+import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.psql.PsqlVariables;
 import dev.fencing.sql.script.RowChunks;
@@ -159,7 +160,15 @@ public final class ParsedSql {
      * @param wanted selects the statements of a long text, so that a dump is not parsed twice
      */
     void forEachFormerExtent(Predicate<Tokens> wanted, Consumer<Tokens> action) {
-        Dialect former = fingerprintDialect();
+        forEachExtent(fingerprintDialect(), wanted, action);
+        if (dialect.basis() == Reading.Basis.DRIVER
+                && !substituted().split().ambiguous().isEmpty()) {
+            // Release 0.13.0 did not know every driver.
+            forEachExtent(dialect.on(Dialects.named("auto")), wanted, action);
+        }
+    }
+
+    private void forEachExtent(Dialect former, Predicate<Tokens> wanted, Consumer<Tokens> action) {
         for (Statement statement : Statements.split(substitutedText(), former)) {
             if (isShort() || wanted.test(statement.tokens())) {
                 RowChunks.forEach(statement, former, chunk -> {

@@ -103,7 +103,7 @@ public final class InitScripts {
                             .toList());
             sources.add(new SqlSource(file.path(), split, dialect));
         }
-        return sources;
+        return List.copyOf(sources);
     }
 
     private List<String> separators(Path file) {
