@@ -23,6 +23,13 @@ final class Reclassified {
 
     private static final Set<String> CLAIM_RULES = Set.of(Rule.UnfencedClaim.id(), Rule.UnfencedAcknowledgement.id());
 
+    /** The errors that are now the warning {@code UnverifiableEpoch} where the callee is only guessed. */
+    private static final Set<String> GUESSED_RULES = Set.of(
+            Rule.EpochNotFromClaim.id(),
+            Rule.FencedResultIgnored.id(),
+            Rule.FencedOutSwallowed.id(),
+            Rule.UnfencedClaim.id());
+
     private final Map<BaselineEntry.Write, List<BaselineEntry>> byWrite;
     private final List<BaselineEntry> ofEpochs;
     private final Map<String, List<BaselineEntry>> byFingerprint;
@@ -72,7 +79,8 @@ final class Reclassified {
                         && isAlike(each.rule(), today.rule())
                         && each.write().equals(today.write())
                         && (each.caller().equals(today.caller())
-                                || each.owner().job().equals(Owner.ANY_CALLER)))
+                                || each.owner().job().equals(Owner.ANY_CALLER)
+                                || (each.owner().isOfFinding() && today.rule().equals(Rule.UnverifiableEpoch.id()))))
                 .toList();
         return atFreePlace(found, entries);
     }
@@ -117,8 +125,10 @@ final class Reclassified {
                 && entry.owner().writer().equals(found.entry().owner().writer());
     }
 
-    private static boolean isAlike(String rule, String other) {
-        return rule.equals(other) || (CLAIM_RULES.contains(rule) && CLAIM_RULES.contains(other));
+    private static boolean isAlike(String former, String today) {
+        return former.equals(today)
+                || (CLAIM_RULES.contains(former) && CLAIM_RULES.contains(today))
+                || (GUESSED_RULES.contains(former) && today.equals(Rule.UnverifiableEpoch.id()));
     }
 
     /** The finding itself tells what release 0.9.0 reported in its place. */
