@@ -4,6 +4,7 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.HandlerNames;
+import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -51,7 +52,7 @@ public final class Handlers {
                 .flatMap(each -> names(each.in(), each.method().annotations()))
                 .toList());
         // A timer or a listener may have a mapping too.
-        if (annotations.stream().anyMatch(Handlers::suggestsOtherCaller)) {
+        if (annotations.stream().map(Names::simple).anyMatch(Handlers::suggestsOtherCaller)) {
             return false;
         }
         // A library calls this override. Only a request shows that it does not do so for a job, as for run().
@@ -66,9 +67,9 @@ public final class Handlers {
                         && isController(member.className()));
     }
 
-    private static boolean suggestsOtherCaller(String annotation) {
-        String name = Names.simple(annotation);
-        return !HandlerNames.handlesInController(annotation)
+    private static boolean suggestsOtherCaller(String name) {
+        return !RequestHandlers.isHandler(name)
+                && !BackgroundWork.isInert(name)
                 && (BackgroundWork.isSchedule(name)
                         || BackgroundWork.isListener(name)
                         || BackgroundWork.isShutdown(name)
