@@ -4,13 +4,19 @@ import static dev.fencing.runtime.JobService.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
+import dev.fencing.runtime.internal.startup.NewLeaseTable;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +54,39 @@ class LeaseTableSetupTest {
         setup.create("fencing_lease");
 
         runJobs(h2, setup.find("fencing_lease", List.of()).orElseThrow());
+
+        OwnWork.inOwnStatement(h2, connection -> Jdbc.update(connection, "DROP TABLE fencing_lease"));
+        assertThat(new NewLeaseTable(h2).create()).isTrue();
+        runJobs(h2, "fencing_lease");
+    }
+
+    @Test
+    void h2NeverShowsANewTableWithoutItsFloor() throws Exception {
+        JdbcDataSource h2 = new JdbcDataSource();
+        h2.setURL("jdbc:h2:mem:" + TestDatabase.freshSchema());
+        try (Connection reader = h2.getConnection()) {
+            for (int round = 0; round < 200; round++) {
+                FutureTask<Boolean> creation = new FutureTask<>(new NewLeaseTable(h2)::create);
+                new Thread(creation).start();
+
+                assertThat(epochsOnceItExists(reader)).hasSize(1);
+                assertThat(creation.get(1, TimeUnit.MINUTES)).isTrue();
+                Jdbc.execute(reader, "DROP TABLE fencing_lease");
+            }
+        }
+    }
+
+    private static List<Long> epochsOnceItExists(Connection reader) throws SQLException {
+        Deadline deadline = Deadline.after(MINUTE);
+        while (true) {
+            try {
+                return Jdbc.numbers(reader, "SELECT lease_epoch FROM fencing_lease");
+            } catch (SQLException missing) {
+                if (deadline.hasPassed()) {
+                    throw missing;
+                }
+            }
+        }
     }
 
     @ParameterizedTest

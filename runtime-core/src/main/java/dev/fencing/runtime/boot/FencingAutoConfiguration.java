@@ -90,7 +90,8 @@ public final class FencingAutoConfiguration {
     private static final List<String> MIGRATION_SCHEMAS =
             List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
 
-    private static final String TEST_SWITCH = "\nIn tests, fencing.test.allow-fixtures=true creates the lease table."
+    private static final String CREATING_PROPERTIES = "Without a migration tool, set fencing.runtime.create-lease-table=true."
+            + "\nIn tests, fencing.test.allow-fixtures=true creates the lease table."
             + " Put it into src/test/resources/config/application.properties of every module whose tests start the"
             + " application.";
 
@@ -104,13 +105,17 @@ public final class FencingAutoConfiguration {
             DataSource dataSource,
             FencingProperties properties,
             ObjectProvider<FencingListener> listeners,
-            Environment environment)
+            ConfigurableApplicationContext context)
             throws SQLException {
+        Environment environment = context.getEnvironment();
         boolean isTest = FencingInitializer.allowsFixtures(environment);
         Optional<StartupPool> forTenants = StartupPool.ifNeeded(pool(dataSource));
         DataSource pool = forTenants.isPresent() ? forTenants.get() : pool(dataSource);
-        JobTable table = leaseTable(pool, properties, environment, isTest);
-        check(pool, table, properties, isTest);
+        Optional<String> found = findLeaseTable(pool, properties, environment);
+        JobTable table = properties.table(found.orElse(properties.leaseTable()));
+        Optional<String> advice =
+                found.isPresent() ? Optional.empty() : create(pool, table, properties, context, isTest);
+        check(pool, table, properties, isTest, advice);
         Arbiter arbiter = Arbiter.of(pool, table).withSessionTermination(properties.sessionTermination());
         forTenants.ifPresent(StartupPool::started);
         for (FencingListener listener : listeners.orderedStream().toList()) {
@@ -231,8 +236,8 @@ public final class FencingAutoConfiguration {
                 : dataSource;
     }
 
-    private static JobTable leaseTable(
-            DataSource dataSource, FencingProperties properties, Environment environment, boolean isTest)
+    private static Optional<String> findLeaseTable(
+            DataSource dataSource, FencingProperties properties, Environment environment)
             throws SQLException {
         // Validate the name before it is used in SQL.
         String name = properties.table(properties.leaseTable()).name();
@@ -240,22 +245,33 @@ public final class FencingAutoConfiguration {
         List<String> schemas = MIGRATION_SCHEMAS.stream()
                 .flatMap(property -> binder.bind(property, Bindable.listOf(String.class)).orElseGet(List::of).stream())
                 .toList();
-        LeaseTableSetup setup = new LeaseTableSetup(dataSource);
-        Optional<String> found = setup.find(name, schemas);
+        Optional<String> found = new LeaseTableSetup(dataSource).find(name, schemas);
         found.filter(other -> !other.equals(name))
                 .ifPresent(other -> System.getLogger(StartupCheck.class.getName())
                         .log(Level.INFO, "Using the lease table " + other + "."));
-        if (found.isEmpty() && isTest) {
-            setup.create(name);
-            Optional<String> counter = properties.table(name).sharedCounter();
-            if (counter.isPresent()) {
-                setup.createCounter(counter.get());
-            }
-        }
-        return properties.table(found.orElse(name));
+        return found;
     }
 
-    private static void check(DataSource dataSource, JobTable table, FencingProperties properties, boolean isTest)
+    /** Creates the missing lease table if a property asks for that. Returns advice if it is still missing. */
+    private static Optional<String> create(
+            DataSource pool, JobTable table, FencingProperties properties, ConfigurableApplicationContext context, boolean isTest)
+            throws SQLException {
+        Optional<String> advice = properties.createLeaseTable()
+                ? LeaseTableCreation.attempt(pool, properties, context.getClassLoader())
+                : Optional.of(CREATING_PROPERTIES);
+        if (advice.isEmpty() || !isTest) {
+            return advice;
+        }
+        LeaseTableSetup setup = new LeaseTableSetup(pool);
+        setup.create(table.name());
+        Optional<String> counter = table.sharedCounter();
+        if (counter.isPresent()) {
+            setup.createCounter(counter.get());
+        }
+        return Optional.empty();
+    }
+
+    private static void check(DataSource dataSource, JobTable table, FencingProperties properties, boolean isTest, Optional<String> advice)
             throws SQLException {
         String problems = Stream.concat(
                         StartupCheck.run(dataSource, table, properties.rows()).stream(),
@@ -273,7 +289,7 @@ public final class FencingAutoConfiguration {
                 .collect(Collectors.joining());
         if (!problems.isEmpty()) {
             throw new IllegalStateException("The database is not ready for fencing:" + problems
-                    + (isTest || !problems.contains("MissingTable: " + table.name()) ? "" : TEST_SWITCH)
+                    + advice.map(text -> "\n" + text).orElse("")
                     + "\nThe goal fencing:migration, or in Gradle the task fencingMigration, writes the lease table. The runtime's jar has all table definitions in dev/fencing/runtime/schema."
                     + " Migrations must finish before this check, so do not run them in the background."
                     + " To accept a finding, add its name to fencing.runtime.ignored-findings.");

@@ -23,6 +23,7 @@ import org.springframework.boot.convert.DurationUnit;
 record FencingProperties(
         boolean enabled,
         @DefaultValue("fencing_lease") String leaseTable,
+        @DefaultValue("false") boolean createLeaseTable,
 
         @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)
         Duration lease,

@@ -25,13 +25,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** Finds an application's lease table, checks that it can be written, and creates it for tests. */
 public record LeaseTableSetup(DataSource dataSource) {
 
+    public static final String SHIPPED_NAME = "fencing_lease";
+
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.StartupCheck");
-    private static final String SHIPPED_NAME = "fencing_lease";
 
     /**
      * Returns the name by which connections reach the table, or empty if there is none. A migration tool may have put
@@ -49,6 +51,10 @@ public record LeaseTableSetup(DataSource dataSource) {
                 return Optional.empty();
             }
             List<String> schemas = schemasWith(connection, table, migrationSchemas);
+            // Another instance may have created it meanwhile.
+            if (!schemas.isEmpty() && isPresent(connection, table)) {
+                return Optional.of(table);
+            }
             if (schemas.size() > 1) {
                 throw new IllegalStateException("The connection's schema has no table " + table + ", and the schemas "
                         + schemas + " each have one. Choose one, as in fencing.runtime.lease-table=" + schemas.get(0)
@@ -91,17 +97,11 @@ public record LeaseTableSetup(DataSource dataSource) {
     /** Creates the table from the DDL in the runtime's jar. */
     public void create(String table) throws SQLException {
         OwnWork.inOwnStatement(dataSource, connection -> {
-            for (String statement :
-                    shippedDdl(connection).replaceAll("--.*", "").split(";", -1)) {
-                if (statement.contains("CREATE TABLE " + SHIPPED_NAME + " ")) {
-                    Jdbc.execute(connection, statement.replace(SHIPPED_NAME, "IF NOT EXISTS " + table));
-                } else if (statement.contains(" ON " + SHIPPED_NAME + " ")) {
-                    String index = table.substring(table.indexOf('.') + 1) + "_held";
-                    Jdbc.execute(
-                            connection,
-                            "CREATE INDEX " + index + " ON " + table + statement.substring(statement.indexOf(" (")));
-                }
-            }
+            List<String> ddl = shippedDdl(connection, SHIPPED_NAME);
+            Jdbc.execute(connection, ddl.get(0).replace(SHIPPED_NAME, "IF NOT EXISTS " + table));
+            String index = table.substring(table.indexOf('.') + 1) + "_held";
+            String columns = ddl.get(1).substring(ddl.get(1).indexOf(" ("));
+            Jdbc.execute(connection, "CREATE INDEX " + index + " ON " + table + columns);
             return true;
         });
         LOGGER.log(Level.INFO, "Created " + table + " for the tests. In production, a migration must create it.");
@@ -111,11 +111,8 @@ public record LeaseTableSetup(DataSource dataSource) {
     public void createCounter(String counter) throws SQLException {
         OwnWork.inOwnStatement(dataSource, connection -> {
             if (!isPresent(connection, counter)) {
-                for (String statement :
-                        shippedDdl(connection).replaceAll("--.*", "").split(";", -1)) {
-                    if (statement.contains(" job_epoch ")) {
-                        Jdbc.execute(connection, statement.replace("job_epoch", counter));
-                    }
+                for (String statement : shippedDdl(connection, "job_epoch")) {
+                    Jdbc.execute(connection, statement.replace("job_epoch", counter));
                 }
             }
             return true;
@@ -123,7 +120,7 @@ public record LeaseTableSetup(DataSource dataSource) {
     }
 
     /** A table that may not be read counts as present, so that the startup check names the privilege. */
-    private static boolean isPresent(Connection connection, String table) {
+    static boolean isPresent(Connection connection, String table) {
         try {
             Jdbc.execute(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0");
             return true;
@@ -164,7 +161,8 @@ public record LeaseTableSetup(DataSource dataSource) {
         return hasSchemas ? schemas : List.of();
     }
 
-    private static String shippedDdl(Connection connection) throws SQLException {
+    /** Returns the statements of the runtime's jar that create a table or sequence, and then its index or row. */
+    static List<String> shippedDdl(Connection connection, String table) throws SQLException {
         Dialect dialect = Dialect.of(connection);
         String name = dialect instanceof PostgreSql ? "postgresql" : "h2";
         if (dialect instanceof MariaDb) {
@@ -172,7 +170,11 @@ public record LeaseTableSetup(DataSource dataSource) {
         }
         try (InputStream ddl =
                 LeaseTableSetup.class.getResourceAsStream("/dev/fencing/runtime/schema/" + name + ".sql")) {
-            return new String(Objects.requireNonNull(ddl).readAllBytes(), StandardCharsets.UTF_8);
+            String script = new String(Objects.requireNonNull(ddl).readAllBytes(), StandardCharsets.UTF_8);
+            return Stream.of(script.replaceAll("--.*", "").split(";", -1))
+                    .filter(statement -> statement.contains(" " + table + " "))
+                    .map(String::strip)
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -29,7 +29,7 @@ import javax.sql.DataSource;
 public record Purge(DataSource dataSource, Dialect dialect, JobSchema jobs) {
 
     /** The id of the floor, as an SQL literal. */
-    static final String FLOOR = "'" + NameRows.RESERVED + "purged'";
+    public static final String FLOOR = "'" + NameRows.RESERVED + "purged'";
 
     private static final int BATCH = 500;
     private static final int TIMEOUT_SECONDS = 30;

@@ -1,0 +1,96 @@
+package dev.fencing.runtime.internal.startup;
+
+import static dev.fencing.runtime.internal.startup.LeaseTableSetup.SHIPPED_NAME;
+
+import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.MariaDb;
+import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
+import dev.fencing.runtime.internal.jdbc.PostgreSql;
+import dev.fencing.runtime.internal.store.Purge;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
+
+/**
+ * Creates the lease table in production, where it may replace one that has been dropped.
+ *
+ * <p>A paused worker may still hold an epoch of the old table, and would commit if the new one issued that epoch again.
+ * So the table begins with a {@linkplain Purge floor}: the database's time in microseconds. No name is claimed a million
+ * times a second, so that is above every earlier epoch, unless the clock has been set back.
+ *
+ * <p>Both appear in one statement. Running instances therefore never see the table without its floor, and an instance
+ * that is paused midway blocks no other.
+ */
+public record NewLeaseTable(DataSource dataSource) {
+
+    private static final int TIMEOUT_SECONDS = 30;
+
+    /** Names every column in the table's order, because MySQL would put the others first. */
+    private static final String FLOOR = """
+            SELECT %s AS id, 'done' AS status, CURRENT_TIMESTAMP(6) AS run_at, %%s AS lease_epoch,
+                   NULL AS lease_expires_at, NULL AS worker""".formatted(Purge.FLOOR);
+
+    private static final String CLOCK = "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000000 AS BIGINT)";
+    private static final String MYSQL_CLOCK = "TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6))";
+
+    /** Returns false if another instance has been faster. */
+    public boolean create() throws SQLException {
+        try {
+            withTimeout(NewLeaseTable::createWithFloor);
+            return true;
+        } catch (SQLException e) {
+            // The loser of a race gets one of several errors, such as a duplicate key in PostgreSQL's catalogue.
+            if (withTimeout(connection -> LeaseTableSetup.isPresent(connection, SHIPPED_NAME))) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Whether the schema that would get the table has no other. */
+    public boolean isSchemaEmpty() throws SQLException {
+        return withTimeout(connection -> {
+            try (ResultSet tables =
+                    connection.getMetaData().getTables(connection.getCatalog(), connection.getSchema(), "%", null)) {
+                return !tables.next();
+            }
+        });
+    }
+
+    private <T> T withTimeout(Jdbc.Work<T> work) throws SQLException {
+        return OwnWork.inOwnStatement(
+                dataSource, connection -> NetworkTimeout.within(connection, TIMEOUT_SECONDS, work));
+    }
+
+    private static long createWithFloor(Connection connection) throws SQLException {
+        List<String> shipped = LeaseTableSetup.shippedDdl(connection, SHIPPED_NAME);
+        String table = shipped.get(0);
+        String index = shipped.get(1);
+        Dialect dialect = Dialect.of(connection);
+        if (dialect instanceof PostgreSql) {
+            String floor = "INSERT INTO " + SHIPPED_NAME + " " + FLOOR.formatted(CLOCK);
+            return run(connection, "DO $$ BEGIN %s; %s; %s; END $$".formatted(table, index, floor));
+        }
+        if (dialect instanceof MariaDb) {
+            String columns = table.substring(0, table.lastIndexOf(')'));
+            String inlineIndex = index.replace("CREATE ", "").replace(" ON " + SHIPPED_NAME, "");
+            return run(connection, "%s, %s) %s".formatted(columns, inlineIndex, FLOOR.formatted(MYSQL_CLOCK)));
+        }
+        // H2 shows a new table to other sessions before its rows, so the table gets its name only when it has the floor.
+        String draft = SHIPPED_NAME + "_" + UUID.randomUUID().toString().replace("-", "");
+        run(connection, table.replace(SHIPPED_NAME, draft) + " AS " + FLOOR.formatted(CLOCK));
+        Jdbc.Cleanup dropDraft = () -> run(connection, "DROP TABLE IF EXISTS " + draft);
+        try (dropDraft) {
+            return run(connection, "ALTER TABLE %s RENAME TO %s; %s".formatted(draft, SHIPPED_NAME, index));
+        }
+    }
+
+    private static long run(Connection connection, String sql) throws SQLException {
+        return Jdbc.updateWithin(connection, TIMEOUT_SECONDS, sql);
+    }
+}
