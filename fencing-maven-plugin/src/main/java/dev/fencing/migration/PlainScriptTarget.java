@@ -108,7 +108,7 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
         return "Run " + script + " with the database's own client."
                 + (suitsStartup
                         ? " If you use spring.sql.init, you can instead list classpath:" + script
-                                + " in its schema-locations, after your own schema."
+                                + " in its schema-locations, after your own schema, with spring.sql.init.mode=always."
                         : "");
     }
 

@@ -172,6 +172,32 @@ final class GuardModeTest extends MigratedProject {
     }
 
     @Test
+    void withoutGuardsNoMigrationNeedsToCreateATableWithoutAnEpochColumn() throws IOException {
+        resource("db/migration/V1__init.sql", "CREATE TABLE member (id INT);");
+        resource("application.properties", "fencing.runtime.lease-table=fencing_lease");
+        tables = "account:writer_epoch";
+        assertThatThrownBy(() -> run("postgresql", "none", null)).hasMessageContaining("No migration creates");
+
+        tables = "account:-:TRANSACTION";
+        assertThat(run("postgresql", "none", null).warnings())
+                .singleElement()
+                .asString()
+                .startsWith("No migration creates the declared table account.");
+        assertThat(read("db/migration/V2__fencing.sql")).contains("TABLE IF NOT EXISTS fencing_lease");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lease-table=fencing_lease, true", "lease-table=leases, false", "shared-counter=job_epoch, false"})
+    void withoutAToolThePropertyIsOfferedIfItCanCreateTheLeaseTable(String setting, boolean isOffered)
+            throws IOException {
+        resource("application.properties", "fencing.runtime." + setting);
+        tables = "account:-:TRANSACTION";
+
+        assertThat(printed(run("postgresql", "none", null)).contains("fencing.runtime.create-lease-table=true"))
+                .isEqualTo(isOffered);
+    }
+
+    @Test
     void withoutGuardsTheExistingOnesStay() throws IOException {
         resource("db/migration/V1__init.sql", "CREATE TABLE account (id INT); CREATE TABLE stock (sku INT);");
         run("postgresql", "enforce", null);

@@ -293,11 +293,22 @@ public final class MigrationRun {
                     RolloutSteps.presenting(each, module.config().frontEnd()).ifPresent(steps::add));
         }
         files.putAll(plan.files());
+        if (target.target() instanceof PlainScriptTarget && runtimeCanCreate(leaseTable, tables, changes)) {
+            steps.add("If you need only the lease table, set fencing.runtime.create-lease-table=true, and delete the"
+                    + " script instead of running it.");
+        }
         steps.addAll(plan.steps());
         if (changes.stream().anyMatch(each -> !each.guards().sql().isEmpty()) && hasRunWithoutGuards()) {
             deployment.add(RolloutSteps.firstGuards(module.config().frontEnd()));
         }
         deployment.addAll(RolloutSteps.after(changes, module.config().frontEnd()));
+    }
+
+    /** The runtime creates no counter, no epoch column and no lease table of another name. */
+    private static boolean runtimeCanCreate(String leaseTable, List<GuardedTable> tables, List<Changes> changes) {
+        return leaseTable.equals(LeaseTable.DEFAULT_NAME)
+                && tables.stream().allMatch(table -> table.order() == GuardedTable.Order.TRANSACTION)
+                && changes.stream().allMatch(each -> !each.lease().table().isEmpty() && each.counters().created().isEmpty());
     }
 
     /** The goal does not remember its mode, so a team that has chosen none may have forgotten the option. */
@@ -413,17 +424,22 @@ public final class MigrationRun {
             return;
         }
         // Without any migration there is nothing to compare with, and a plain script never runs by itself.
-        if (histories.stream().anyMatch(history -> !history.isEmpty())
-                && options.existing().stream().noneMatch(table.name()::matches)) {
+        boolean isUnknown = histories.stream().anyMatch(history -> !history.isEmpty())
+                && options.existing().stream().noneMatch(table.name()::matches);
+        // The new migration does not mention such a table, which Hibernate may create.
+        if (!options.modes().wantsGuards() && table.order() == GuardedTable.Order.TRANSACTION) {
+            if (isUnknown) {
+                warnings.add(problems.get(0) + " If Hibernate or a script creates it, nothing needs to change.");
+            }
+            return;
+        }
+        if (isUnknown) {
             throw new ConfigurationException(frontEnd -> problems.get(0) + " If it exists without a migration, add "
                     + frontEnd.argument(FrontEnd.Option.EXISTING_TABLES) + "=" + table.name()
                     + ". Nothing was written.");
         }
         if (!options.modes().wantsGuards()) {
-            if (table.order() != GuardedTable.Order.TRANSACTION) {
-                steps.add(
-                        "No migration creates " + table.name() + ". Make sure that it exists, with its epoch column.");
-            }
+            steps.add("No migration creates " + table.name() + ". Make sure that it exists, with its epoch column.");
             return;
         }
         steps.add("No migration creates " + table.name() + ". "
