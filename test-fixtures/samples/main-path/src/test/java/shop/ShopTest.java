@@ -7,6 +7,9 @@ import static org.mockito.Mockito.*;
 import dev.fencing.runtime.*;
 import java.io.IOException;
 import java.nio.file.*;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.*;
 import java.util.concurrent.*;
@@ -30,7 +33,7 @@ class ShopTest {
     @Autowired TransactionTemplate transaction;
     @Autowired InventoryRepository inventory;
     @Autowired Recount recount;
-    @Autowired Stocktake stocktake;
+    @Autowired StockChanges changes;
     @Autowired Shortages shortages;
     @Autowired Products products;
     @Autowired Reports reports;
@@ -73,15 +76,44 @@ class ShopTest {
             products.delete("tofu");
             sellTwo();
             jdbc.update("INSERT INTO jobs (id, status, run_at) VALUES (2, 'pending', now())");
-            shortages.run();
+            listShortages();
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(tea()).isEqualTo("null 3"));
         });
 
-        stocktake.recountAll();
-        shortages.run();
+        List.of("tea", "tofu", "yam").forEach(changes::onChange);
+        listShortages();
 
         assertThat(jdbc.queryForList("SELECT quantity FROM inventory ORDER BY sku", Integer.class)).containsExactly(3, 20);
-        assertThat(jdbc.queryForList("SELECT sku FROM shortage", String.class)).containsExactly("tea");
+        assertThat(shortSkus()).containsExactly("tea");
+    }
+
+    @Test
+    void readersSeeTheOldShortagesUntilTheJobCommits() throws SQLException {
+        listShortages();
+        products.create("rice", null);
+        CompletableFuture<Void> run;
+        try (Connection blocker = pool.getConnection(); Statement sql = blocker.createStatement()) {
+            blocker.setAutoCommit(false);
+            sql.execute("LOCK TABLE inventory");
+            run = CompletableFuture.runAsync(this::listShortages);
+            await().atMost(Duration.ofMinutes(1)).until(() -> !jdbc.queryForList(
+                    "SELECT pid FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query LIKE 'INSERT INTO shortage%'").isEmpty());
+
+            assertThat(shortSkus()).containsExactly("tea");
+            blocker.rollback();
+        }
+
+        assertThat(run).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(shortSkus()).containsExactly("rice", "tea");
+    }
+
+    @Test
+    void aTimerThatFiresAfterTheRunDoesNotRepeatIt() {
+        listShortages();
+        products.create("rice", null);
+        shortages.run();
+
+        assertThat(shortSkus()).containsExactly("tea");
     }
 
     @Test
@@ -92,7 +124,7 @@ class ShopTest {
             recount.run("tea");
         });
 
-        assertThatException().isThrownBy(stocktake::recountAll);
+        assertThatException().isThrownBy(() -> changes.onChange("tea"));
         assertThat(tea()).isEqualTo("null 3");
     }
 
@@ -100,7 +132,7 @@ class ShopTest {
     void anEditAroundAJobKeepsBothChanges() {
         transaction.executeWithoutResult(status -> {
             assertThat(inventory.findById("tea").orElseThrow().quantity).isZero();
-            onAnotherThread(stocktake::recountAll);
+            onAnotherThread(() -> changes.onChange("tea"));
             products.rename("tea", "Green");
         });
 
@@ -245,6 +277,16 @@ class ShopTest {
 
     private static void onAnotherThread(Runnable action) {
         assertThat(CompletableFuture.runAsync(action)).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    /** Runs the job as in the next hour, when its interval has passed. */
+    private void listShortages() {
+        jdbc.update("UPDATE fencing_lease SET run_at = now() WHERE id = 'shortages'");
+        shortages.run();
+    }
+
+    private List<String> shortSkus() {
+        return jdbc.queryForList("SELECT sku FROM shortage ORDER BY sku", String.class);
     }
 
     private void sellTwo() {
