@@ -308,7 +308,9 @@ public final class MigrationRun {
     private static boolean runtimeCanCreate(String leaseTable, List<GuardedTable> tables, List<Changes> changes) {
         return leaseTable.equals(LeaseTable.DEFAULT_NAME)
                 && tables.stream().allMatch(table -> table.order() == GuardedTable.Order.TRANSACTION)
-                && changes.stream().allMatch(each -> !each.lease().table().isEmpty() && each.counters().created().isEmpty());
+                && changes.stream()
+                        .allMatch(each -> !each.lease().table().isEmpty()
+                                && each.counters().created().isEmpty());
     }
 
     /** The goal does not remember its mode, so a team that has chosen none may have forgotten the option. */

@@ -90,10 +90,11 @@ public final class FencingAutoConfiguration {
     private static final List<String> MIGRATION_SCHEMAS =
             List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
 
-    private static final String CREATING_PROPERTIES = "Without a migration tool, set fencing.runtime.create-lease-table=true."
-            + "\nIn tests, fencing.test.allow-fixtures=true creates the lease table."
-            + " Put it into src/test/resources/config/application.properties of every module whose tests start the"
-            + " application.";
+    private static final String CREATING_PROPERTIES =
+            "Without a migration tool, set fencing.runtime.create-lease-table=true."
+                    + "\nIn tests, fencing.test.allow-fixtures=true creates the lease table."
+                    + " Put it into src/test/resources/config/application.properties of every module whose tests start the"
+                    + " application.";
 
     FencingAutoConfiguration() {}
 
@@ -237,8 +238,7 @@ public final class FencingAutoConfiguration {
     }
 
     private static Optional<String> findLeaseTable(
-            DataSource dataSource, FencingProperties properties, Environment environment)
-            throws SQLException {
+            DataSource dataSource, FencingProperties properties, Environment environment) throws SQLException {
         // Validate the name before it is used in SQL.
         String name = properties.table(properties.leaseTable()).name();
         Binder binder = Binder.get(environment);
@@ -254,7 +254,11 @@ public final class FencingAutoConfiguration {
 
     /** Creates the missing lease table if a property asks for that. Returns advice if it is still missing. */
     private static Optional<String> create(
-            DataSource pool, JobTable table, FencingProperties properties, ConfigurableApplicationContext context, boolean isTest)
+            DataSource pool,
+            JobTable table,
+            FencingProperties properties,
+            ConfigurableApplicationContext context,
+            boolean isTest)
             throws SQLException {
         Optional<String> advice = properties.createLeaseTable()
                 ? LeaseTableCreation.attempt(pool, properties, context.getClassLoader())
@@ -271,7 +275,12 @@ public final class FencingAutoConfiguration {
         return Optional.empty();
     }
 
-    private static void check(DataSource dataSource, JobTable table, FencingProperties properties, boolean isTest, Optional<String> advice)
+    private static void check(
+            DataSource dataSource,
+            JobTable table,
+            FencingProperties properties,
+            boolean isTest,
+            Optional<String> advice)
             throws SQLException {
         String problems = Stream.concat(
                         StartupCheck.run(dataSource, table, properties.rows()).stream(),
