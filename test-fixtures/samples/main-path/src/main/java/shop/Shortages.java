@@ -8,7 +8,7 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 @Service
-@FencedTable(value = "shortage", fence = Fence.TRANSACTION)
+@FencedTable(value = "shortage", fence = Fence.TRANSACTION, requestsMayWrite = true)
 public class Shortages {
     @Autowired JdbcTemplate jdbc;
 
