@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param sequence the column that orders the writes of one claim
  * @param schemaSql the qualifier that the guards must use, as SQL, if the declaration alone does not tell it
  * @param unquotedName the table's name as its {@code CREATE TABLE} writes it, if that leaves its case to the database
+ * @param requestsMayWrite whether requests write it without telling the database, so that it must have no guards
  */
 public record GuardedTable(
         TableName name,
@@ -24,7 +25,8 @@ public record GuardedTable(
         Order order,
         Spelling spelling,
         Optional<String> schemaSql,
-        Optional<String> unquotedName) {
+        Optional<String> unquotedName,
+        boolean requestsMayWrite) {
 
     /** The rule that a table's guards enforce for the epoch column. */
     public enum Order {
@@ -55,6 +57,16 @@ public record GuardedTable(
         return List.copyOf(tables);
     }
 
+    /** Returns those of the declared tables that may have guards. */
+    public static List<GuardedTable> guardable(Declarations declarations) {
+        return of(declarations).stream().filter(table -> !table.requestsMayWrite).toList();
+    }
+
+    /** Returns the message for guards on a table that must have none. */
+    public static String refusesRequests(TableName table) {
+        return table + " has requestsMayWrite, but also guards, which refuse the writes of requests while they enforce.";
+    }
+
     private static GuardedTable of(FencedTable table, Spelling spelling) {
         Order order = switch (table.comparison()) {
             case STRICT -> Order.STRICT;
@@ -67,7 +79,8 @@ public record GuardedTable(
                 table.hasEpochColumn() ? order : Order.TRANSACTION,
                 spelling,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                table.requestsMayWrite());
     }
 
     private static GuardedTable of(ClaimTable table, Spelling spelling) {
@@ -78,7 +91,8 @@ public record GuardedTable(
                 Order.COUNTER,
                 spelling,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Returns the table's schema, if it has one. A name that the user declared in quotes keeps its case. */
@@ -94,18 +108,18 @@ public record GuardedTable(
      */
     public GuardedTable at(Optional<String> schema, Optional<String> exact) {
         Spelling spelt = new Spelling(spelling.schema(), exact, spelling.epochColumn(), spelling.sequenceColumn());
-        return new GuardedTable(name, epoch, sequence, order, spelt, schema, unquotedName);
+        return new GuardedTable(name, epoch, sequence, order, spelt, schema, unquotedName, requestsMayWrite);
     }
 
     /** Returns the same table with the name that its {@code CREATE TABLE} writes without quotes. */
     public GuardedTable writtenAs(String unquoted) {
-        return new GuardedTable(name, epoch, sequence, order, spelling, schemaSql, Optional.of(unquoted));
+        return new GuardedTable(name, epoch, sequence, order, spelling, schemaSql, Optional.of(unquoted), requestsMayWrite);
     }
 
     /** Returns the same table under another name, in the same schema. */
     public GuardedTable named(String table) {
-        return new GuardedTable(
-                new TableName(name.schema(), table), epoch, sequence, order, spelling, schemaSql, Optional.empty());
+        TableName other = new TableName(name.schema(), table);
+        return new GuardedTable(other, epoch, sequence, order, spelling, schemaSql, Optional.empty(), requestsMayWrite);
     }
 
     /** Whether the guards name a schema that the declaration lacks, other than PostgreSQL's and H2's usual one. */

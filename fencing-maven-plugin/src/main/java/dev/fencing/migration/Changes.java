@@ -85,9 +85,7 @@ public record Changes(
         if (counters.created().isEmpty()) {
             tables.insert(0, lease.table());
         }
-        GuardChanges guards = modes.wantsGuards()
-                ? GuardChanges.of(dialect, declared, modes, isGone, own)
-                : GuardChanges.of(dialect, List.of(), modes, any -> false, List.of());
+        GuardChanges guards = GuardChanges.of(dialect, declared, modes, isGone, own);
         summary.addAll(guards.summary());
         return new Changes(
                 dialect, lease, counters, tables.toString(), List.copyOf(altered), guards, List.copyOf(summary));

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param sql the statements, each ending with the dialect's delimiter
  * @param switches the statements that switch modes, each ending with a semicolon, if nothing else changes
- * @param transitions an entry for each declared table, even if its guards stay as they are
+ * @param transitions an entry for each table that gets guards, even if its guards stay as they are
  * @param locked the tables whose triggers are created, or from which the last guards are dropped
  * @param exclusive whether existing triggers may be dropped
  * @param removed the undeclared tables that lose their guards
@@ -74,7 +74,9 @@ public record GuardChanges(
         Map<GuardMode, List<GuardedTable>> switched = new EnumMap<>(GuardMode.class);
         List<GuardedTable> locked = new ArrayList<>();
         List<String> summary = new ArrayList<>();
-        for (GuardedTable table : declared) {
+        List<GuardedTable> guardable =
+                declared.stream().filter(table -> !table.requestsMayWrite()).toList();
+        for (GuardedTable table : modes.wantsGuards() ? guardable : List.<GuardedTable>of()) {
             Optional<GuardMode> before = modeBefore(table, states);
             GuardMode mode = modes.of(table.name()).or(() -> before).orElse(GuardMode.ENFORCE);
             Transition transition = new Transition(table, before, mode);
@@ -110,23 +112,28 @@ public record GuardChanges(
         }
         Predicate<TableName> isDeclared =
                 table -> declared.stream().anyMatch(each -> each.name().matches(table));
-        List<ScriptedGuard> obsolete = obsolete(dialect, declared, states).stream()
-                .filter(guard -> isDeclared.or(isGone).test(guard.table()))
+        Predicate<TableName> isOfRequests =
+                isDeclared.and(table -> guardable.stream().noneMatch(each -> each.name().matches(table)));
+        // Even the mode none drops the guards that would refuse requests.
+        Predicate<TableName> mayLoseGuards = modes.wantsGuards() ? isDeclared.or(isGone) : isOfRequests;
+        List<ScriptedGuard> obsolete = obsolete(dialect, guardable, states).stream()
+                .filter(guard -> mayLoseGuards.test(guard.table()))
                 .toList();
         List<TableName> dropped =
                 obsolete.stream().map(ScriptedGuard::table).distinct().toList();
-        dropped.stream()
-                .map(table -> isDeclared.test(table)
-                        ? "drops outdated guards of " + table
-                        : "REMOVES the guards of " + table + ", which is no longer declared")
-                .forEach(summary::add);
-        if (declared.isEmpty()) {
-            // Dropping the triggers of one table after another could deadlock with the application's transactions.
-            obsolete.stream()
-                    .flatMap(guard -> tableOf(guard).stream())
-                    .distinct()
-                    .forEach(locked::add);
+        for (TableName table : dropped) {
+            String why = isOfRequests.test(table) ? "has requestsMayWrite" : "is no longer declared";
+            summary.add(
+                    isDeclared.test(table) && !isOfRequests.test(table)
+                            ? "drops outdated guards of " + table
+                            : "REMOVES the guards of " + table + ", which " + why);
         }
+        // Dropping the triggers of one table after another could deadlock with the application's transactions.
+        obsolete.stream()
+                .filter(guard -> guardable.isEmpty() || isOfRequests.test(guard.table()))
+                .flatMap(guard -> tableOf(guard).stream())
+                .distinct()
+                .forEach(locked::add);
         // They are dropped first, because one on a renamed table may have the name of a new guard.
         String drops = obsolete.stream()
                 .map(guard -> "\n" + guard.drop() + generator.delimiter() + "\n")
@@ -145,7 +152,8 @@ public record GuardChanges(
                 List.copyOf(locked),
                 // A plain script has no history, and may run on a database that has guards.
                 histories.isEmpty()
-                        || declared.isEmpty()
+                        || guardable.isEmpty()
+                        || dropped.stream().anyMatch(isOfRequests)
                         || transitions.stream()
                                 .anyMatch(each -> each.before().isPresent() && locked.contains(each.table())),
                 dropped.stream().filter(isDeclared.negate()).toList(),

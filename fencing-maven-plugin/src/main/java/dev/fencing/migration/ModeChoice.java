@@ -9,7 +9,7 @@ import java.util.Optional;
  * The mode that the user asked for.
  *
  * @param tables the tables to which it applies; all if the list is empty
- * @param wantsGuards false if the migration is to add, change and drop no guard
+ * @param wantsGuards false if the migration is to add and change no guard, and to drop only those that refuse requests
  */
 public record ModeChoice(Optional<GuardMode> mode, List<TableName> tables, boolean wantsGuards) {
 

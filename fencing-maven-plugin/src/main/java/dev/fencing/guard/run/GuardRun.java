@@ -54,7 +54,7 @@ public final class GuardRun {
         }
         Declarations declarations = build.declarations(module);
         RealTables real = realTables(module, build.inGroup(module.module().tableGroup()), declarations);
-        List<GuardedTable> tables = GuardedTable.of(declarations).stream()
+        List<GuardedTable> tables = GuardedTable.guardable(declarations).stream()
                 .map(table -> real.place(table, dialects.get(0), true))
                 .toList();
         if (declarations.isEmpty() && !config.allowEmpty()) {

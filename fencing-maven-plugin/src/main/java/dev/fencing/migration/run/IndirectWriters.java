@@ -4,6 +4,7 @@ import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.find.IndirectCheck;
 import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.guard.GuardedTable;
 import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.migration.run.MigrationTargets.Loaded;
 import dev.fencing.report.Report;
@@ -15,6 +16,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.schema.Schema;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,11 +33,17 @@ final class IndirectWriters {
             return List.of();
         }
         BuildRun run = BuildRun.of(build, line -> {});
+        Set<String> unguarded = checked.stream()
+                .flatMap(module -> module.declared().stream())
+                .filter(GuardedTable::requestsMayWrite)
+                .map(table -> table.name().toString())
+                .collect(Collectors.toSet());
         List<ReportedFinding> findings = build.stream()
                 .map(ModuleConfig::name)
                 .filter(run::hasReport)
                 .map(run::report)
                 .flatMap(IndirectWriters::findings)
+                .filter(each -> !unguarded.contains(each.finding().table().orElse("")))
                 .toList();
         List<String> lines = findings.stream()
                 .flatMap(each -> describe(each).stream())

@@ -49,7 +49,7 @@ public record MigrationOptions(
         if (tables != null && !modes.wantsGuards()) {
             throw new ConfigurationException(
                     Option.REMOVE_GUARDS,
-                    "does not go with the mode none, which leaves all guards as they are: remove one of the two.");
+                    "does not go with the mode none, which keeps the guards of undeclared tables: remove one of the two.");
         }
         return new MigrationOptions(modes, existing, tables(Option.REMOVE_GUARDS, tables), leftOut);
     }

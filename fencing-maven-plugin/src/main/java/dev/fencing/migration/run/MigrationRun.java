@@ -155,7 +155,11 @@ public final class MigrationRun {
         run.files.forEach(MigrationRun::create);
         run.messages.addAll(effects);
         run.brokenFiles.forEach(each -> run.steps.addAll(each.get()));
-        if (wantsGuards && !run.files.isEmpty() && !targets.isEmpty()) {
+        if (wantsGuards
+                && !run.files.isEmpty()
+                && !run.modules.stream()
+                        .flatMap(each -> each.declared().stream())
+                        .allMatch(GuardedTable::requestsMayWrite)) {
             run.steps.addAll(IndirectWriters.in(
                     modules.stream().map(BuildModule::module).toList(),
                     run.modules,
@@ -249,6 +253,11 @@ public final class MigrationRun {
                         .flatMap(table -> Changes.addEpochColumns(dialect, real.place(table, dialect, true)).stream())
                         .forEach(statement -> steps.add("The script adds no column. Unless the table has this one, add"
                                 + " it to your schema, and run first: " + statement));
+            }
+        }
+        for (GuardedTable table : tables) {
+            if (table.requestsMayWrite() && options.modes().mode().isPresent()) {
+                messages.add(table.name() + " gets no guards, because it has requestsMayWrite.");
             }
         }
         String leaseTable = leaseTable(target, all);
@@ -429,7 +438,8 @@ public final class MigrationRun {
         boolean isUnknown = histories.stream().anyMatch(history -> !history.isEmpty())
                 && options.existing().stream().noneMatch(table.name()::matches);
         // The new migration does not mention such a table, which Hibernate may create.
-        if (!options.modes().wantsGuards() && table.order() == GuardedTable.Order.TRANSACTION) {
+        if (table.requestsMayWrite()
+                || (!options.modes().wantsGuards() && table.order() == GuardedTable.Order.TRANSACTION)) {
             if (isUnknown) {
                 warnings.add(problems.get(0) + " If Hibernate or a script creates it, nothing needs to change.");
             }
