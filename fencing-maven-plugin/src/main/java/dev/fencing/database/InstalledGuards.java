@@ -32,7 +32,7 @@ final class InstalledGuards {
         return List.copyOf(notes);
     }
 
-    /** Returns findings for installed guards that no longer match the declaration. */
+    /** Returns findings for installed guards that no longer match the declaration, or that it rules out. */
     List<Finding> findings() {
         return List.copyOf(findings);
     }
@@ -53,12 +53,20 @@ final class InstalledGuards {
         try {
             guards = GuardDialect.named(dialect);
         } catch (UnguardedDialectException unsupported) {
-            note(table, "has no guards that can be verified on this database");
+            if (!declared.requestsMayWrite()) {
+                note(table, "has no guards that can be verified on this database");
+            }
             return Optional.empty();
         }
         List<GuardTrigger> installed = triggers.get().stream()
                 .filter(trigger -> trigger.name().contains("fencing_guard_"))
                 .toList();
+        if (declared.requestsMayWrite()) {
+            if (!installed.isEmpty()) {
+                findings.add(refusingRequests(declared, table, guards));
+            }
+            return Optional.empty();
+        }
         Function<GuardVersion, List<String>> from =
                 version -> differences(installed, guards.triggers(declared, version));
         GuardVersion closest = Collections.min(
@@ -77,6 +85,20 @@ final class InstalledGuards {
             add(declared, table, "do not match its declaration: " + String.join(", ", differences), REMEDY + ".");
         }
         return Optional.empty();
+    }
+
+    private static Finding refusingRequests(GuardedTable declared, LiveTable table, GuardDialect guards) {
+        GuardedTable placed =
+                declared.at(Optional.of(LiveColumn.quoted(table.schema(), table.quote())), Optional.of(table.name()));
+        return new Finding(
+                Rule.InvalidAllowance,
+                table.definition().path(),
+                0,
+                0,
+                Optional.of(declared.name().toString()),
+                GuardedTable.refusesRequests(table.tableName()),
+                Optional.of(REMEDY + ", which drops them. If no migration has created them, run:\n"
+                        + guards.undo(List.of(placed)).strip().indent(4).stripTrailing()));
     }
 
     void report(GuardedTable declared, LiveTable table, Definers.Problem problem) {

@@ -179,7 +179,9 @@ public record RefusedWrites(
                     GuardedSession session = runs.migration(step, guards);
                     guards = session.guards();
                     // A migration that runs once is over before guards that only observe begin to enforce.
-                    session.refused().stream().filter(each -> !each.observed()).forEach(refused::add);
+                    session.refused().stream()
+                            .filter(each -> !each.observed() && (!runs.repeats(step) || runs.keepsGuards(each)))
+                            .forEach(refused::add);
                     refused.addAll(runs.undo(step, guards));
                 }
                 refused.addAll(runs.repeated(steps, guards));
@@ -212,7 +214,7 @@ public record RefusedWrites(
         GuardedRuns runs = new GuardedRuns(inputs, declarations, List.of());
         List<Refused> refused = new ArrayList<>();
         for (String dialect : dialects) {
-            GuardState guards = GuardState.generated(GuardedTable.of(declarations), dialect, GuardVersion.CURRENT);
+            GuardState guards = GuardState.generated(GuardedTable.guardable(declarations), dialect, GuardVersion.CURRENT);
             for (List<Step> history : inputs.histories()) {
                 List<Step> steps = Step.on(dialect, history);
                 steps.stream()

@@ -1,6 +1,7 @@
 package dev.fencing.guard.check;
 
 import dev.fencing.guard.GuardState;
+import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.check.Refused.Runner;
 import dev.fencing.input.DialectByPath;
 import dev.fencing.input.Inputs;
@@ -73,6 +74,7 @@ public final class GuardedRuns {
         return history.stream()
                 .filter(this::repeats)
                 .flatMap(step -> migration(step, guards).refused().stream())
+                .filter(this::keepsGuards)
                 .toList();
     }
 
@@ -88,10 +90,15 @@ public final class GuardedRuns {
             GuardedSession session = new GuardedSession(tables, guards, runner);
             parse(script).ifPresent(session::run);
             session.refused().stream()
-                    .filter(each -> isFor(each.postgreSql(), script.path()))
+                    .filter(each -> isFor(each.postgreSql(), script.path()) && keepsGuards(each))
                     .forEach(refused::add);
         }
         return refused;
+    }
+
+    /** Guards that must be removed stop only a migration that runs before their removal. */
+    public boolean keepsGuards(Refused write) {
+        return tables.written(write.table()).stream().noneMatch(GuardedTable::requestsMayWrite);
     }
 
     private GuardedSession run(Step step, List<SqlSource> texts, GuardState guards) {
