@@ -1,5 +1,6 @@
 package dev.fencing.rule;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class FenceChoice {
 
     private final Map<String, String> steps = new HashMap<>();
     private final Set<String> withPredicate = new HashSet<>();
+    private final Set<String> guarded = new HashSet<>();
     private final Map<String, Finding> chosen = new HashMap<>();
 
     /** Whether a finding is about an unfenced write that a job may run. */
@@ -40,6 +42,11 @@ public final class FenceChoice {
         writes.stream()
                 .filter(each -> each.status() == WriteSite.Status.FENCED && each.cover() != WriteSite.Cover.JOB)
                 .forEach(each -> withPredicate.add(each.table()));
+    }
+
+    /** Records the tables that have guards, which would refuse requests under {@code requestsMayWrite}. */
+    public void keepGuards(Collection<String> tables) {
+        guarded.addAll(tables);
     }
 
     public Finding apply(Finding finding) {

@@ -4,6 +4,7 @@ import dev.fencing.driver.Progress;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.Program;
+import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.mybatis.MapperStatement;
@@ -164,6 +165,18 @@ public final class ProgramCheck {
 
     void offerFences(FenceChoice choice) {
         sources.offerFences(choice, beforeStages);
+        choice.keepGuards(guardedTables(group, declarations));
+    }
+
+    /** Returns the declared tables that have guards after all migrations, or get them from a script. */
+    static List<String> guardedTables(List<LoadedModule> group, Declarations declarations) {
+        return RefusedCode.guards(group).stream()
+                .flatMap(state -> state.guards().stream())
+                .filter(ScriptedGuard::exists)
+                .flatMap(guard -> declarations.fenced(guard.table()).stream())
+                .map(table -> table.name().toString())
+                .distinct()
+                .toList();
     }
 
     boolean hasClaimTable() {

@@ -65,7 +65,7 @@ final class RefusedCode {
 
     /** Returns one warning for each table. A write that is an error already is not among them. */
     CheckResult in(List<WriteSite> sites, Declarations declarations, JavaSources sources) {
-        List<GuardState> states = sites.isEmpty() ? List.of() : guards();
+        List<GuardState> states = sites.isEmpty() ? List.of() : guards(group);
         if (states.isEmpty()) {
             return CheckResult.empty();
         }
@@ -81,7 +81,7 @@ final class RefusedCode {
                 .collect(Collectors.groupingBy(WriteSite::table));
         UnmarkedWriters sessions = sources.sessions(sites);
         List<Finding> findings = new ArrayList<>();
-        for (GuardedTable table : GuardedTable.of(declarations)) {
+        for (GuardedTable table : GuardedTable.guardable(declarations)) {
             Set<Boolean> onPostgreSql = states.stream()
                     .flatMap(state -> state.guards().stream())
                     .filter(guard -> guard.exists() && table.name().matches(guard.table()))
@@ -177,7 +177,8 @@ final class RefusedCode {
                 + write.writer().name();
     }
 
-    private List<GuardState> guards() {
+    /** Returns the guards that each history of some modules leaves, and those of each plain script. */
+    static List<GuardState> guards(List<LoadedModule> group) {
         return group.stream()
                 .map(LoadedModule::inputs)
                 .flatMap(inputs -> Stream.concat(
