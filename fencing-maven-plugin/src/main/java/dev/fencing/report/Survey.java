@@ -47,7 +47,7 @@ public record Survey(
         String declaration() {
             return isDeclared
                     ? "already declared"
-                    : "@FencedTable(value = " + quoted(name) + ", fence = Fence.TRANSACTION)";
+                    : "@FencedTable(value = " + quoted(name) + ", fence = Fence.TRANSACTION, requestsMayWrite = true)";
         }
     }
 
@@ -335,9 +335,11 @@ public record Survey(
         return "To protect a table, declare it, "
                 + (needsLease
                         ? "annotate its jobs with @FencedJob and transactions = EACH"
-                                + (sureJobTables().isEmpty() ? "" : " unless they work on a job table") + ", and"
-                        : "let its workers check their claim in the transaction that writes it, and annotate")
-                + " its other writers with @NonJobWriter:";
+                                + (sureJobTables().isEmpty() ? "" : " unless they work on a job table")
+                                + ", get the lease table"
+                        : "let its workers check their claim in the transaction that writes it")
+                + ", and run the build. Requests need no annotation, and @NonJobWriter is only for other writers that are"
+                + " not jobs:";
     }
 
     /** Returns the other tables that the workers of a job table write. */
