@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Puts {@code Fence.TRANSACTION} before the fix of one finding for each table. It is applied after the baseline, so
- * that the user sees that finding. This type is internal.
+ * Puts {@code Fence.TRANSACTION}, or {@code requestsMayWrite}, before the fix of one finding for each table. It is
+ * applied after the baseline, so that the user sees that finding. This type is internal.
  */
 public final class FenceChoice {
 
@@ -51,11 +51,14 @@ public final class FenceChoice {
 
     public Finding apply(Finding finding) {
         String table = finding.table().orElse("");
+        if (finding.fixKind() == FixKind.ADMIT_REQUESTS) {
+            return guarded.contains(table) || !isChosen(table, finding) ? finding : admittingRequests(table, finding);
+        }
         String first = steps.get(table);
         if (first == null
                 || withPredicate.contains(table)
                 || !concerns(finding)
-                || !chosen.computeIfAbsent(table, key -> finding).equals(finding)) {
+                || !isChosen(table, finding)) {
             return finding;
         }
         // An IDE must not apply the second way as if it were the only one.
@@ -63,6 +66,18 @@ public final class FenceChoice {
                         + finding.remedy()
                                 .map(own -> "\n" + SECOND_WAY + "\n" + own)
                                 .orElse(""))
+                .withoutEdits();
+    }
+
+    private boolean isChosen(String table, Finding finding) {
+        return chosen.computeIfAbsent(table, key -> finding).equals(finding);
+    }
+
+    /** javac does not see the migrations, so the text keeps the condition. */
+    private static Finding admittingRequests(String table, Finding finding) {
+        return finding.advising("If " + table + " needs no guards, add requestsMayWrite = true to its @FencedTable (as an option, "
+                        + table + ":-:TRANSACTION:requestsMayWrite). Its requests then need no annotation."
+                        + finding.remedy().map(own -> "\nOr, for this write alone:\n" + own).orElse(""))
                 .withoutEdits();
     }
 }

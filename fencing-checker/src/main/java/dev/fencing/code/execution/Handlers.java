@@ -69,7 +69,7 @@ public final class Handlers {
 
     private static boolean suggestsOtherCaller(String name) {
         return !RequestHandlers.isHandler(name)
-                && !BackgroundWork.isInert(name)
+                && !name.equals("NonJobWriter")
                 && (BackgroundWork.isSchedule(name)
                         || BackgroundWork.isListener(name)
                         || BackgroundWork.isShutdown(name)
