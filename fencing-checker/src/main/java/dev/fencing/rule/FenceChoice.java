@@ -55,10 +55,7 @@ public final class FenceChoice {
             return guarded.contains(table) || !isChosen(table, finding) ? finding : admittingRequests(table, finding);
         }
         String first = steps.get(table);
-        if (first == null
-                || withPredicate.contains(table)
-                || !concerns(finding)
-                || !isChosen(table, finding)) {
+        if (first == null || withPredicate.contains(table) || !concerns(finding) || !isChosen(table, finding)) {
             return finding;
         }
         // An IDE must not apply the second way as if it were the only one.
@@ -75,9 +72,12 @@ public final class FenceChoice {
 
     /** javac does not see the migrations, so the text keeps the condition. */
     private static Finding admittingRequests(String table, Finding finding) {
-        return finding.advising("If " + table + " needs no guards, add requestsMayWrite = true to its @FencedTable (as an option, "
+        return finding.advising("If " + table
+                        + " needs no guards, add requestsMayWrite = true to its @FencedTable (as an option, "
                         + table + ":-:TRANSACTION:requestsMayWrite). Its requests then need no annotation."
-                        + finding.remedy().map(own -> "\nOr, for this write alone:\n" + own).orElse(""))
+                        + finding.remedy()
+                                .map(own -> "\nOr, for this write alone:\n" + own)
+                                .orElse(""))
                 .withoutEdits();
     }
 }

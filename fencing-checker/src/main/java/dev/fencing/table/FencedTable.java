@@ -75,11 +75,13 @@ public record FencedTable(
     }
 
     FencedTable named(TableName other) {
-        return new FencedTable(other, epochColumn, comparison, sequenceColumn, repository, fence, oneJobPerRow, requestsMayWrite);
+        return new FencedTable(
+                other, epochColumn, comparison, sequenceColumn, repository, fence, oneJobPerRow, requestsMayWrite);
     }
 
     FencedTable withOneJobPerRow() {
-        return new FencedTable(name, epochColumn, comparison, sequenceColumn, repository, fence, true, requestsMayWrite);
+        return new FencedTable(
+                name, epochColumn, comparison, sequenceColumn, repository, fence, true, requestsMayWrite);
     }
 
     FencedTable withRequests() {

@@ -19,8 +19,8 @@ import java.util.Set;
  * {@code jobs:lease_epoch:status:claimed|running:lease_expires_at}.
  *
  * <p>A table that is fenced by transactions has no epoch column: {@code ledger:-:TRANSACTION}, or
- * {@code ledger:-:TRANSACTION:requestsMayWrite} if requests need no annotation. A claim table may have
- * no status column: {@code locks:epoch:-:-:held_until}. A ticket takes the place of the epoch column:
+ * {@code ledger:-:TRANSACTION:requestsMayWrite} if requests need no annotation. A claim table may have no status
+ * column: {@code locks:epoch:-:-:held_until}. A ticket takes the place of the epoch column:
  * {@code jobs:ticket=lease_token}.
  *
  * <p>Trailing fields may be omitted, and then have the same defaults as in the annotations. Names may be quoted as in
@@ -78,7 +78,9 @@ public final class TableOptions {
                     Spelling.of(
                             entry.fields().get(0),
                             entry.field(1).orElse(""),
-                            entry.field(3).filter(field -> !admitsRequests(entry)).orElse("")));
+                            entry.field(3)
+                                    .filter(field -> !admitsRequests(entry))
+                                    .orElse("")));
         }
         List<ClaimTable> claims = new ArrayList<>();
         for (Entry written : entries(claimTables, new Kind(claimTablesName, CLAIM_FORM, 8))) {

@@ -156,7 +156,9 @@ public final class LiveSchema {
         return List.copyOf(modes);
     }
 
-    /** Returns a finding for each table whose guards are incomplete, disabled or changed, or would refuse its requests. */
+    /**
+     * Returns a finding for each table whose guards are incomplete, disabled or changed, or would refuse its requests.
+     */
     public List<Finding> brokenGuards() {
         return guards.findings();
     }

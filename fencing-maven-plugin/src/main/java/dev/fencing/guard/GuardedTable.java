@@ -59,12 +59,15 @@ public record GuardedTable(
 
     /** Returns those of the declared tables that may have guards. */
     public static List<GuardedTable> guardable(Declarations declarations) {
-        return of(declarations).stream().filter(table -> !table.requestsMayWrite).toList();
+        return of(declarations).stream()
+                .filter(table -> !table.requestsMayWrite)
+                .toList();
     }
 
     /** Returns the message for guards on a table that must have none. */
     public static String refusesRequests(TableName table) {
-        return table + " has requestsMayWrite, but also guards, which refuse the writes of requests while they enforce.";
+        return table
+                + " has requestsMayWrite, but also guards, which refuse the writes of requests while they enforce.";
     }
 
     private static GuardedTable of(FencedTable table, Spelling spelling) {
@@ -113,7 +116,8 @@ public record GuardedTable(
 
     /** Returns the same table with the name that its {@code CREATE TABLE} writes without quotes. */
     public GuardedTable writtenAs(String unquoted) {
-        return new GuardedTable(name, epoch, sequence, order, spelling, schemaSql, Optional.of(unquoted), requestsMayWrite);
+        return new GuardedTable(
+                name, epoch, sequence, order, spelling, schemaSql, Optional.of(unquoted), requestsMayWrite);
     }
 
     /** Returns the same table under another name, in the same schema. */

@@ -112,8 +112,8 @@ public record GuardChanges(
         }
         Predicate<TableName> isDeclared =
                 table -> declared.stream().anyMatch(each -> each.name().matches(table));
-        Predicate<TableName> isOfRequests =
-                isDeclared.and(table -> guardable.stream().noneMatch(each -> each.name().matches(table)));
+        Predicate<TableName> isOfRequests = isDeclared.and(
+                table -> guardable.stream().noneMatch(each -> each.name().matches(table)));
         // Even the mode none drops the guards that would refuse requests.
         Predicate<TableName> mayLoseGuards = modes.wantsGuards() ? isDeclared.or(isGone) : isOfRequests;
         List<ScriptedGuard> obsolete = obsolete(dialect, guardable, states).stream()

@@ -75,7 +75,9 @@ final class RequestTableGuardsTest extends MigratedProject {
         assertThat(read("db/migration/V2__fencing.sql"))
                 .contains("fencing_lease")
                 .doesNotContain("ledger", "fencing_guard");
-        assertThat(String.join("\n", printed)).doesNotContainIgnoringCase("guard").doesNotContain("trigger");
+        assertThat(String.join("\n", printed))
+                .doesNotContainIgnoringCase("guard")
+                .doesNotContain("trigger");
     }
 
     @ParameterizedTest

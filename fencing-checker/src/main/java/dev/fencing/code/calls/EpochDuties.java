@@ -36,9 +36,9 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>A method that passes its own parameter there, such as a template method or a decorator, hands the duty on to its
- * callers. The marks are not simply shared within a hierarchy, because another implementation may need no epoch.
- * A library's interface such as {@code Consumer} has any number of those, so a call through it owes nothing, and the
- * mark gets a warning instead.
+ * callers. The marks are not simply shared within a hierarchy, because another implementation may need no epoch. A
+ * library's interface such as {@code Consumer} has any number of those, so a call through it owes nothing, and the mark
+ * gets a warning instead.
  */
 public final class EpochDuties {
 
@@ -127,8 +127,7 @@ public final class EpochDuties {
         String name = method.method().name();
         return module.hasSupertype(
                 method.className(),
-                type -> !graph.isApplication(type)
-                        && (Callbacks.runsFunction(type, name) || isCalledOn(type, method)));
+                type -> !graph.isApplication(type) && (Callbacks.runsFunction(type, name) || isCalledOn(type, method)));
     }
 
     private boolean isCalledOn(String type, Member method) {

@@ -110,8 +110,8 @@ public final class TypedBody {
 
     /**
      * Returns every method of the application that a call may run. Beside its {@linkplain #targets targets}, those are
-     * the overrides in local and compiled classes, and the implementations of a library's interface. One is left out
-     * if the arguments or the receiver do not fit it.
+     * the overrides in local and compiled classes, and the implementations of a library's interface. One is left out if
+     * the arguments or the receiver do not fit it.
      */
     public List<Member> reached(Expression.Call call) {
         List<Member> known = reached.get(call);
@@ -141,7 +141,8 @@ public final class TypedBody {
                         .orElse(end))
                 .toList();
         // The class is known exactly, as in: final Port dry = new DryRun().
-        if (!objects.isEmpty() && objects.stream().allMatch(each -> createdClass(each).isPresent())) {
+        if (!objects.isEmpty()
+                && objects.stream().allMatch(each -> createdClass(each).isPresent())) {
             return method -> objects.stream()
                     .anyMatch(each -> module.isSubtype(createdClass(each).orElseThrow(), method.className()));
         }

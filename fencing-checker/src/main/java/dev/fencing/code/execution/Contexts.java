@@ -40,7 +40,8 @@ public final class Contexts {
         public Optional<String> reason(FencedTable table) {
             return start.isBackground()
                     ? Optional.empty()
-                    : new WriteContext(false, false, nonJobTables).nonJobReason(table.name())
+                    : new WriteContext(false, false, nonJobTables)
+                            .nonJobReason(table.name())
                             .or(() -> inRequest && table.requestsMayWrite()
                                     ? Optional.of("requests may write this table")
                                     : Optional.empty());
@@ -143,7 +144,8 @@ public final class Contexts {
     private Set<Context> reachingContexts(Member member) {
         Optional<Start> start = EntryPoints.of(graph).of(member);
         Set<Context> contexts = new HashSet<>();
-        start.ifPresent(each -> contexts.add(startingIn(member, each, Handlers.of(graph).contains(member))));
+        start.ifPresent(
+                each -> contexts.add(startingIn(member, each, Handlers.of(graph).contains(member))));
         // A job has its own lease, whoever calls it. JobStartCheck reports the calls that bypass its proxy.
         if (!start.equals(Optional.of(Start.JOB))) {
             Links.of(graph).to(member).forEach(link -> contexts.addAll(at(link)));
@@ -198,6 +200,7 @@ public final class Contexts {
     }
 
     private Context startingIn(Member member, Start start, boolean inRequest) {
-        return new Context(start, start == Start.JOB ? Map.of() : roles.nonJobTables(member), !isChecked(member), inRequest);
+        return new Context(
+                start, start == Start.JOB ? Map.of() : roles.nonJobTables(member), !isChecked(member), inRequest);
     }
 }

@@ -13,10 +13,11 @@ public final class HandlerNames {
                     + "|messaging\\.handler\\.annotation\\.MessageMapping)"
                     + "|io\\.micronaut\\.http\\.annotation\\.(?:Get|Post|Put|Patch|Delete)");
 
-    private static final NamePattern IN_ANY_CLASS = new NamePattern("(?:jakarta|javax)\\.ws\\.rs\\.(?:GET|POST|PUT|PATCH|DELETE)"
-            + "|org\\.springframework\\.boot\\.actuate\\.endpoint\\.annotation\\.(?:Read|Write|Delete)Operation"
-            + "|org\\.springframework\\.ws\\.server\\.endpoint\\.annotation\\.PayloadRoot"
-            + "|com\\.netflix\\.graphql\\.dgs\\.Dgs(?:Query|Mutation|Data)");
+    private static final NamePattern IN_ANY_CLASS =
+            new NamePattern("(?:jakarta|javax)\\.ws\\.rs\\.(?:GET|POST|PUT|PATCH|DELETE)"
+                    + "|org\\.springframework\\.boot\\.actuate\\.endpoint\\.annotation\\.(?:Read|Write|Delete)Operation"
+                    + "|org\\.springframework\\.ws\\.server\\.endpoint\\.annotation\\.PayloadRoot"
+                    + "|com\\.netflix\\.graphql\\.dgs\\.Dgs(?:Query|Mutation|Data)");
 
     private static final NamePattern CONTROLLER = new NamePattern(
             "org\\.springframework\\.(?:stereotype\\.Controller|web\\.bind\\.annotation\\.(?:RestController|(?:Rest)?ControllerAdvice)"

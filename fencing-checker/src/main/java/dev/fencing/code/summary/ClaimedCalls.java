@@ -106,7 +106,8 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
                 && body.types().syntax().enclosingClosures(call).allMatch(Trees::isFunction)
                 && body.callees()
                         .of(call)
-                        .filter(each -> body.module().isSubtype(body.types().member().className(), each.owner()))
+                        .filter(each ->
+                                body.module().isSubtype(body.types().member().className(), each.owner()))
                         .isPresent();
     }
 

@@ -64,8 +64,8 @@ public final class MethodSummaries {
     private final BiFunction<MethodSummaries, TableName, Set<String>> assignedByJobs;
     private final Map<TableName, Optional<Set<String>>> assigned = new HashMap<>();
     private final Map<Callee, Optional<MethodState>> bodies = new HashMap<>();
-    private final Fixpoint<Target, RejectionSummary> rejections =
-            new Fixpoint<>(key -> Set.of(Budget.separately(() -> summarize(key.callee(), key.receiver())).orElseGet(() -> declared(key.callee()))));
+    private final Fixpoint<Target, RejectionSummary> rejections = new Fixpoint<>(key -> Set.of(
+            Budget.separately(() -> summarize(key.callee(), key.receiver())).orElseGet(() -> declared(key.callee()))));
     private final Fixpoint<Argument, ParameterSummary> parameters =
             new Fixpoint<>(key -> Set.of(Budget.separately(() -> follow(key)).orElse(ParameterSummary.NONE)));
     private final Fixpoint<Search, Boolean> searches =

@@ -214,7 +214,8 @@ public record RefusedWrites(
         GuardedRuns runs = new GuardedRuns(inputs, declarations, List.of());
         List<Refused> refused = new ArrayList<>();
         for (String dialect : dialects) {
-            GuardState guards = GuardState.generated(GuardedTable.guardable(declarations), dialect, GuardVersion.CURRENT);
+            GuardState guards =
+                    GuardState.generated(GuardedTable.guardable(declarations), dialect, GuardVersion.CURRENT);
             for (List<Step> history : inputs.histories()) {
                 List<Step> steps = Step.on(dialect, history);
                 steps.stream()

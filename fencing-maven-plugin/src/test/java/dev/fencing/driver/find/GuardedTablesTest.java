@@ -28,7 +28,8 @@ final class GuardedTablesTest {
                 .withMigrations("db");
 
         try (Build build = new Build(List.of(ModuleConfig.alone(config)))) {
-            assertThat(ProgramCheck.guardedTables(build.modules(), build.declarations(build.modules().get(0))))
+            assertThat(ProgramCheck.guardedTables(
+                            build.modules(), build.declarations(build.modules().get(0))))
                     .containsExactly("account");
         }
     }

@@ -50,7 +50,8 @@ public record PathMessages(CallGraph graph) {
 
     /** Returns a sentence after a space if all paths begin in unused code, for which no annotation is the right fix. */
     public String ifUnused(List<ReportedPath> routes) {
-        List<Member> first = routes.stream().map(each -> each.first().member()).distinct().toList();
+        List<Member> first =
+                routes.stream().map(each -> each.first().member()).distinct().toList();
         if (routes.stream().anyMatch(each -> each.foreign() || each.start().isBackground())
                 || !first.stream().allMatch(this::isUnused)) {
             return "";
@@ -61,7 +62,11 @@ public record PathMessages(CallGraph graph) {
 
     private boolean isUnused(Member member) {
         EntryPoints entries = EntryPoints.of(graph);
-        return !member.isConstructor() && entries.isUncalled(member) && !entries.mayBeJob(member) && !entries.mayHaveUnseenCaller(member) && !member.method().name().equals("main");
+        return !member.isConstructor()
+                && entries.isUncalled(member)
+                && !entries.mayBeJob(member)
+                && !entries.mayHaveUnseenCaller(member)
+                && !member.method().name().equals("main");
     }
 
     /** Returns the name of a member as messages show it, such as {@code Stock.reserve}. */

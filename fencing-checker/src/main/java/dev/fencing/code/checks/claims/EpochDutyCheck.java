@@ -156,9 +156,9 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
     private boolean holds(StaticType container, String className) {
         CallGraph graph = model.graph();
         return container.arguments().stream()
-                .anyMatch(each -> (graph.isApplication(each.name())
-                                && graph.module().isSubtype(className, each.name()))
-                        || holds(each, className));
+                .anyMatch(each ->
+                        (graph.isApplication(each.name()) && graph.module().isSubtype(className, each.name()))
+                                || holds(each, className));
     }
 
     private void checkCallers(MethodState body, EpochDuties.Slot marked) {
@@ -192,6 +192,7 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
 
     private boolean callsInto(TypedBody caller, EpochDuties.Slot marked) {
         EpochDuties duties = EpochDuties.of(model.graph().module());
-        return caller.syntax().calls().stream().anyMatch(call -> duties.leadTo(duties.at(caller, call), marked::equals));
+        return caller.syntax().calls().stream()
+                .anyMatch(call -> duties.leadTo(duties.at(caller, call), marked::equals));
     }
 }

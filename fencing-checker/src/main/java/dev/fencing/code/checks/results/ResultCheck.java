@@ -42,7 +42,8 @@ public final class ResultCheck {
             List<Defect> certain = own.isEmpty()
                     ? own
                     : calls.withoutGuesses()
-                            .map(known -> List.copyOf(testedWrites.analyse(body, code, known).defects()))
+                            .map(known -> List.copyOf(
+                                    testedWrites.analyse(body, code, known).defects()))
                             .orElse(own);
             Stream.concat(own.stream(), calls.defectsInCallees().stream())
                     .filter(defect -> !(isDropped(defect) && last.isAt(body, defect.at())))
@@ -50,10 +51,11 @@ public final class ResultCheck {
                             !((isDropped(defect) || isCaught(defect) || (goesOn(defect) && own.contains(defect)))
                                     && work.isAssumedAbsent(
                                             describe(defect, body).rule(), body.file(), defect.at())))
-                    .map(defect ->
-                            own.contains(defect) && certain.stream().noneMatch(each -> each.at().equals(defect.at()))
-                                    ? guessed(defect)
-                                    : describe(defect, body))
+                    .map(defect -> own.contains(defect)
+                                    && certain.stream()
+                                            .noneMatch(each -> each.at().equals(defect.at()))
+                            ? guessed(defect)
+                            : describe(defect, body))
                     .forEach(problems::add);
             problems.addAll(testedWrites.check(body, analysis, calls));
             problems.addAll(analysis.throwsAnywhere() ? Retries.check(body, analysis::thrownIn) : List.of());

@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides, for requests and for all rules of claim tables, what javac leaves to the plugin in a build with several modules. A finding
- * stands if it needs no other code, or if one way to it is wholly in view.
+ * Decides, for requests and for all rules of claim tables, what javac leaves to the plugin in a build with several
+ * modules. A finding stands if it needs no other code, or if one way to it is wholly in view.
  *
  * <pre>{@code
  * store.complete(job);   // compiled in another module, and may be the claim check
