@@ -621,3 +621,20 @@ class SecondCaller {
     @Transactional
     public void force(List<Long> ids) { rows.take(ids, UUID.randomUUID().toString()); }
 }
+
+// expect: UnfencedClaim
+interface SameTicketRows extends JpaRepository<Letter, Long> {
+    @Query(nativeQuery = true, value = "SELECT id FROM mail WHERE status = 'NEW' OR status = 'BUSY' AND lease_expires_at < now() LIMIT 50 FOR UPDATE SKIP LOCKED") List<Long> due();
+    @Modifying @Query(nativeQuery = true, value = "UPDATE mail SET status = 'BUSY', ticket = :ticket, lease_expires_at = now() + interval '1 minute' WHERE id IN (:ids)")
+    int take(Collection<Long> ids, String ticket);
+}
+class SameTicket {
+    SameTicketRows rows;
+    @ClaimStatement @Transactional
+    public List<Claim> claim() {
+        List<Long> ids = rows.due();
+        String ticket = "worker";
+        if (rows.take(ids, ticket) != ids.size()) throw new IllegalStateException();
+        return ids.stream().map(id -> new Claim(id, ticket)).toList();
+    }
+}

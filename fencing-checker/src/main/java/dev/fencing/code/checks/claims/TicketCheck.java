@@ -114,11 +114,10 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
             boolean isPlaced = name.isEmpty()
                     && ordinal < placeholders.beforeGaps()
                     && use.bound(name, 0, placeholders).map(SqlUse.Bound::at).equals(own.map(SqlUse.Bound::at));
-            bound.put(name + "#" + ordinal, new Ticket(name, own, isPlaced ? Optional.of(ordinal) : Optional.empty()));
-            Optional<BoundValue> value = context.values().boundTo(name, ordinal);
-            return Optional.of(BoundValue.named(name + "#" + ordinal)
-                    .with(value.flatMap(BoundValue::constant))
-                    .passing(value.map(BoundValue::choices).orElse(List.of())));
+            // A claim that locks first is only found if its keys keep the query that they come from.
+            BoundValue value = context.values().boundTo(name, ordinal).orElse(BoundValue.named(name + "#" + ordinal));
+            bound.put(value.identity(), new Ticket(name, own, isPlaced ? Optional.of(ordinal) : Optional.empty()));
+            return Optional.of(value);
         };
         return steps.in(use, context.with(context.configuredTables(), recorded), ClaimStatements::claimsIn)
                 .flatMap(claim -> claim.tickets().stream())
