@@ -55,6 +55,18 @@ class UnleasedTask extends Task {
     }
 }
 
+@Service
+class ThroughSuper extends Task {
+    @Scheduled(fixedDelay = 1) public void run() { super.runTimed(); }
+
+    @Override
+    void work() {
+        // expect: EpochNotFromClaim
+        long epoch = CurrentJob.execution().orElseThrow().token().epoch();
+        if (stock.clear("tea", epoch) == 0) throw new IllegalStateException();
+    }
+}
+
 interface Step { void take(); }
 
 class PrintStep implements Step {

@@ -129,8 +129,10 @@ record CurrentJobCheck(CallGraph graph) {
         if (body.mayRunOther(link.call(), link.callee()::equals)) {
             return false;
         }
+        String receiver =
+                Trees.isItself(body.receiver(link.call())) ? link.caller().className() : body.owner(link.call());
         return needed.isEmpty()
-                || graph.withSubtypes(body.owner(link.call()))
+                || graph.withSubtypes(receiver)
                         .allMatch(type -> graph.module().areRelated(type, needed));
     }
 
