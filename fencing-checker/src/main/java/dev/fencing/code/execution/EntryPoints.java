@@ -261,7 +261,7 @@ public final class EntryPoints {
     }
 
     /** An annotation of a library may be that of a scheduler, which the annotation of the class does not cover. */
-    private boolean hasUnknownAnnotation(Member member) {
+    boolean hasUnknownAnnotation(Member member) {
         return member.method().annotations().stream()
                 .anyMatch(each -> !BackgroundWork.isInert(Names.simple(each.type()))
                         && !graph.isApplication(module.qualified(each.type(), member.in())));

@@ -11,6 +11,7 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Links.Link;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.SecondCallers;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.Reach.Cover;
 import dev.fencing.code.paths.Reach.Verdict;
@@ -84,6 +85,7 @@ public final class Paths {
     private final Allowances allows;
     private final ClaimChecks checks;
     private final Map<FencedTable, List<Member>> requests = new HashMap<>();
+    private final Map<Member, Boolean> withSecondCaller = new HashMap<>();
     private final Map<Member, Boolean> belowCheck = new HashMap<>();
     private final Map<PathStep.Key, List<ReachedWrite>> below = new HashMap<>();
     private final Fixpoint<Member, Reach> reached = new Fixpoint<>(this::leftToCallers);
@@ -225,7 +227,16 @@ public final class Paths {
         }
         return EntryPoints.of(graph)
                 .of(member)
+                .or(() -> isHiddenByRequest(member, reach) ? Optional.of(Start.UNKNOWN) : Optional.empty())
                 .map(start -> start == Start.UNKNOWN && writers.coverEveryHeir(member, reach) ? Start.NON_JOB : start);
+    }
+
+    /** Whether an accepted request is a known caller of a method, which a framework may call for a job as well. */
+    private boolean isHiddenByRequest(Member member, Reach reach) {
+        return reach.table().requestsMayWrite()
+                && !reach.isCovered()
+                && withSecondCaller.computeIfAbsent(member, new SecondCallers(graph)::mayCall)
+                && contexts.of(member).stream().anyMatch(Contexts.Context::inRequest);
     }
 
     private List<PathStep> find(Member member) {

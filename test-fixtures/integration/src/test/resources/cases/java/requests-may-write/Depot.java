@@ -143,6 +143,35 @@ class Task implements Runnable {
     @Override @PostMapping public void run() { parcels.close(); }
 }
 
+/** A request calls each of these, but so may a framework. */
+@Component
+class AlsoCalled implements AutoCloseable {
+    Parcels parcels;
+
+    // expect: UnfencedWrite
+    public void close() { parcels.close(); }
+
+    // expect: UnfencedWrite
+    public void start() { parcels.close(); }
+
+    // expect: none
+    public void other() { parcels.close(); }
+}
+
+@org.springframework.context.annotation.Configuration
+class Wiring {
+    @org.springframework.context.annotation.Bean(initMethod = "start")
+    AlsoCalled alsoCalled() { return new AlsoCalled(); }
+}
+
+@RestController
+class Trigger {
+    AlsoCalled bean;
+
+    // expect: none
+    @PostMapping public void now() { bean.close(); bean.start(); bean.other(); }
+}
+
 // expect: InvalidAllowance
 @FencedTable(value = "stock", requestsMayWrite = true)
 class Stock {}
