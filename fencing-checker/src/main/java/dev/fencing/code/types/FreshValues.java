@@ -52,6 +52,7 @@ public final class FreshValues {
     private final Set<Object> entered = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final Predicate<Mention> isShared;
+    private final boolean servesBatch;
 
     public FreshValues(ProgramIndex module) {
         this(module, use -> false);
@@ -59,9 +60,19 @@ public final class FreshValues {
 
     /** {@code isShared} tells whether another task claims with the value of a use too. */
     public FreshValues(ProgramIndex module, Predicate<Mention> isShared) {
+        this(module, isShared, false);
+    }
+
+    private FreshValues(ProgramIndex module, Predicate<Mention> isShared, boolean servesBatch) {
+        this.servesBatch = servesBatch;
         this.isShared = isShared;
         this.module = module;
         this.fields = new FinalFields(module);
+    }
+
+    /** Returns the same proof for the claims of locked rows. One value may serve a batch, which has each row once. */
+    public FreshValues forLockedRows() {
+        return new FreshValues(module, isShared, true);
     }
 
     /** Returns the operand of a call that gives the same UUID in another form. */
@@ -107,7 +118,7 @@ public final class FreshValues {
         BodyTypes types = BodyTypes.in(module, use.member());
         Optional<Repeated> found = first(types.syntax().sources().ends(use.at()).stream()
                 .map(end -> withRecursion(types, use, end, path)
-                        .or(() -> new Repetition(types).repeats(use.at(), end)
+                        .or(() -> new Repetition(types).repeats(use.at(), end, servesBatch)
                                 ? Optional.of(new Repeated(use, "is made once for several claims"))
                                 : Optional.empty())));
         active.remove(use.at());

@@ -12,9 +12,11 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides whether one value may be used several times at one place. */
@@ -22,12 +24,18 @@ record Repetition(BodyTypes types) {
 
     /** Whether a loop, or a callback that may run many times, is around a use and not around its value. */
     boolean repeats(Expression use, Expression value) {
+        return repeats(use, value, false);
+    }
+
+    /** The same, but {@code exceptInBatch} leaves out the loops and callbacks that pass over a collection. */
+    boolean repeats(Expression use, Expression value, boolean exceptInBatch) {
         BodySyntax syntax = types.syntax();
         Span made = syntax.variable(value).map(LocalVariable::span).orElse(value.span());
         Stream<Span> closures = syntax.enclosingClosures(use)
-                .filter(closure -> !runsOnce(closure))
+                .filter(closure -> !runsOnce(closure)
+                        && !(exceptInBatch && syntax.consumer(closure).filter(this::usesCollection).isPresent()))
                 .map(Expression::span);
-        return Stream.concat(loops(use), closures)
+        return Stream.concat(loops(use, loop -> !(exceptInBatch && isOverCollection(loop))), closures)
                 .anyMatch(around -> around.contains(use.span()) && !around.contains(made));
     }
 
@@ -62,6 +70,17 @@ record Repetition(BodyTypes types) {
         return Optional.of(found).filter(all -> !all.isEmpty());
     }
 
+    private boolean isOverCollection(Statement.Loop loop) {
+        return loop.over().isPresent() || loop.condition().filter(this::usesCollection).isPresent();
+    }
+
+    private boolean usesCollection(Expression code) {
+        return Trees.children(code).stream()
+                .anyMatch(each -> each instanceof Expression operand
+                        && !Trees.isFunction(operand)
+                        && (types.type(operand).isContainer() || usesCollection(operand)));
+    }
+
     private boolean runsOnce(Expression closure) {
         return libraryRunsOnce(closure)
                 || invocations(closure)
@@ -72,7 +91,7 @@ record Repetition(BodyTypes types) {
     }
 
     private boolean isReachedOnce(Expression code) {
-        return loops(code).noneMatch(loop -> loop.contains(code.span()))
+        return loops(code, any -> true).noneMatch(loop -> loop.contains(code.span()))
                 && types.syntax().enclosingClosures(code).allMatch(this::libraryRunsOnce);
     }
 
@@ -104,9 +123,10 @@ record Repetition(BodyTypes types) {
      * The initializer of a "for" loop runs once, so its body counts by itself too. The list of a for-each loop is
      * computed once.
      */
-    private Stream<Span> loops(Expression use) {
+    private Stream<Span> loops(Expression use, Predicate<Statement.Loop> wanted) {
         return types.syntax()
                 .nodes(Statement.Loop.class)
+                .filter(wanted)
                 .filter(loop -> loop.over()
                         .filter(list -> list.span().contains(use.span()))
                         .isEmpty())

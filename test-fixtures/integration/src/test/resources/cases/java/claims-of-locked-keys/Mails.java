@@ -638,3 +638,26 @@ class SameTicket {
         return ids.stream().map(id -> new Claim(id, ticket)).toList();
     }
 }
+
+// expect: UnfencedClaim
+interface EveryRoundRows extends JpaRepository<Letter, Long> {
+    @Query(nativeQuery = true, value = "SELECT id FROM mail WHERE status = 'NEW' OR status = 'BUSY' AND lease_expires_at < now() LIMIT 50 FOR UPDATE SKIP LOCKED") List<Long> due();
+    @Modifying @Query(nativeQuery = true, value = "UPDATE mail SET status = 'BUSY', ticket = :ticket, lease_expires_at = now() + interval '1 minute' WHERE id = :id")
+    int take(Long id, String ticket);
+}
+class EveryRound {
+    EveryRoundRows rows;
+    @ClaimStatement @Transactional
+    public List<Claim> claim(String ticket) {
+        List<Long> ids = rows.due();
+        for (Long id : ids) rows.take(id, ticket);
+        return ids.stream().map(id -> new Claim(id, ticket)).toList();
+    }
+}
+class EveryRoundPoller {
+    EveryRound claims;
+    void poll() {
+        String ticket = UUID.randomUUID().toString();
+        while (true) claims.claim(ticket);
+    }
+}

@@ -30,6 +30,7 @@ import dev.fencing.rule.context.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.table.TableName;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +71,15 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
                 ? body.uses().stream().filter(SqlUse::isRun).toList()
                 : declared.uses(module.methods().callee(member));
         for (SqlUse use : uses) {
-            tickets(use)
-                    .forEach(ticket -> whyRepeated(member, ticket).ifPresent(why -> {
+            List<BoundValue> values = new ArrayList<>();
+            List<Ticket> tickets = tickets(use, values).toList();
+            if (tickets.isEmpty()) {
+                continue;
+            }
+            FreshValues any = SharedTickets.freshValues(CallGraph.of(module));
+            FreshValues fresh =
+                    values.stream().anyMatch(each -> each.selected().isPresent()) ? any.forLockedRows() : any;
+            tickets.forEach(ticket -> whyRepeated(member, ticket, fresh).ifPresent(why -> {
                         Span at = ticket.bound()
                                 .map(SqlUse.Bound::at)
                                 .filter(each -> member.method().span().contains(each)
@@ -104,7 +112,8 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         }
     }
 
-    private Stream<Ticket> tickets(SqlUse use) {
+    /** Adds all that the statement binds to {@code values}. */
+    private Stream<Ticket> tickets(SqlUse use, List<BoundValue> values) {
         Map<String, Ticket> bound = new HashMap<>();
         Placeholders placeholders =
                 declared.texts(use).findFirst().map(Placeholders::in).orElse(new Placeholders(0));
@@ -117,6 +126,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
             // A claim that locks first is only found if its keys keep the query that they come from.
             BoundValue value = context.values().boundTo(name, ordinal).orElse(BoundValue.named(name + "#" + ordinal));
             bound.put(value.identity(), new Ticket(name, own, isPlaced ? Optional.of(ordinal) : Optional.empty()));
+            values.add(value);
             return Optional.of(value);
         };
         return steps.in(use, context.with(context.configuredTables(), recorded), ClaimStatements::claimsIn)
@@ -131,8 +141,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
                                 .isEmpty());
     }
 
-    private Optional<Why> whyRepeated(Member member, Ticket ticket) {
-        FreshValues fresh = SharedTickets.freshValues(CallGraph.of(body.module()));
+    private Optional<Why> whyRepeated(Member member, Ticket ticket, FreshValues fresh) {
         Optional<Span> at = ticket.bound().map(SqlUse.Bound::at);
         List<Parameter> parameters = member.method().parameters();
         for (int i = 0; i < parameters.size(); i++) {
