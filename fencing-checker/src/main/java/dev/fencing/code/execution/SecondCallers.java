@@ -11,8 +11,8 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 
 /**
- * Finds the signs that a framework calls a method which the sources call too. Having a caller, it is no entry point,
- * so a request's accepted path would hide the framework's.
+ * Finds the signs that a framework calls a method which the sources call too. Having a caller, it is no entry point, so
+ * a request's accepted path would hide the framework's.
  *
  * <pre>{@code
  * class Sync implements CommandLineRunner { public void run(String... args) { … } }
@@ -34,8 +34,9 @@ public record SecondCallers(CallGraph graph) {
             return true;
         }
         // Most unknown annotations only wrap a call. That of a timer, which has no arguments, or of advice starts one.
-        boolean mayStart = (member.method().isVoid() && member.method().parameters().isEmpty())
-                || Names.hasAnnotation(member.in().type().annotations(), "Aspect"::equals);
+        boolean mayStart =
+                (member.method().isVoid() && member.method().parameters().isEmpty())
+                        || Names.hasAnnotation(member.in().type().annotations(), "Aspect"::equals);
         return mayStart && EntryPoints.of(graph).hasUnknownAnnotation(member);
     }
 
@@ -54,7 +55,10 @@ public record SecondCallers(CallGraph graph) {
                                         .filter(names -> names.contains(method.name()))
                                         .isPresent()
                                 || !module.outside()
-                                        .methods(type, method.name(), method.parameters().size())
+                                        .methods(
+                                                type,
+                                                method.name(),
+                                                method.parameters().size())
                                         .isEmpty()));
     }
 
@@ -68,6 +72,7 @@ public record SecondCallers(CallGraph graph) {
                 .flatMap(annotation -> annotation.values().keySet().stream()
                         .filter(element -> element.endsWith("Method"))
                         .flatMap(element -> annotation.value(element).stream()))
-                .anyMatch(value -> value instanceof Expression.Text text && text.text().text().equals(name));
+                .anyMatch(value -> value instanceof Expression.Text text
+                        && text.text().text().equals(name));
     }
 }

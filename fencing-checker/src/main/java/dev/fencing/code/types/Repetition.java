@@ -33,7 +33,10 @@ record Repetition(BodyTypes types) {
         Span made = syntax.variable(value).map(LocalVariable::span).orElse(value.span());
         Stream<Span> closures = syntax.enclosingClosures(use)
                 .filter(closure -> !runsOnce(closure)
-                        && !(exceptInBatch && syntax.consumer(closure).filter(this::usesCollection).isPresent()))
+                        && !(exceptInBatch
+                                && syntax.consumer(closure)
+                                        .filter(this::usesCollection)
+                                        .isPresent()))
                 .map(Expression::span);
         return Stream.concat(loops(use, loop -> !(exceptInBatch && isOverCollection(loop))), closures)
                 .anyMatch(around -> around.contains(use.span()) && !around.contains(made));
@@ -71,7 +74,8 @@ record Repetition(BodyTypes types) {
     }
 
     private boolean isOverCollection(Statement.Loop loop) {
-        return loop.over().isPresent() || loop.condition().filter(this::usesCollection).isPresent();
+        return loop.over().isPresent()
+                || loop.condition().filter(this::usesCollection).isPresent();
     }
 
     private boolean usesCollection(Expression code) {

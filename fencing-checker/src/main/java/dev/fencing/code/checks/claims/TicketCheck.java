@@ -80,20 +80,20 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
             FreshValues fresh =
                     values.stream().anyMatch(each -> each.selected().isPresent()) ? any.forLockedRows() : any;
             tickets.forEach(ticket -> whyRepeated(member, ticket, fresh).ifPresent(why -> {
-                        Span at = ticket.bound()
-                                .map(SqlUse.Bound::at)
-                                .filter(each -> member.method().span().contains(each)
-                                        || valueAt(body, each).isPresent())
-                                .orElse(use.at());
-                        report(
-                                use,
-                                new Problem(
-                                        Rule.UnfencedClaim,
-                                        at,
-                                        "This claim may store a ticket that an earlier claim had, so its stale holder would pass: "
-                                                + why.text() + ".",
-                                        why.isLost() ? FIX_LOST : FIX));
-                    }));
+                Span at = ticket.bound()
+                        .map(SqlUse.Bound::at)
+                        .filter(each -> member.method().span().contains(each)
+                                || valueAt(body, each).isPresent())
+                        .orElse(use.at());
+                report(
+                        use,
+                        new Problem(
+                                Rule.UnfencedClaim,
+                                at,
+                                "This claim may store a ticket that an earlier claim had, so its stale holder would pass: "
+                                        + why.text() + ".",
+                                why.isLost() ? FIX_LOST : FIX));
+            }));
         }
     }
 

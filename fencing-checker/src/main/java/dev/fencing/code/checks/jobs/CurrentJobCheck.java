@@ -132,8 +132,7 @@ record CurrentJobCheck(CallGraph graph) {
         String receiver =
                 Trees.isItself(body.receiver(link.call())) ? link.caller().className() : body.owner(link.call());
         return needed.isEmpty()
-                || graph.withSubtypes(receiver)
-                        .allMatch(type -> graph.module().areRelated(type, needed));
+                || graph.withSubtypes(receiver).allMatch(type -> graph.module().areRelated(type, needed));
     }
 
     /** Whether a branch or an earlier return may skip some code, as {@code if (dryRun) return;} does. */
