@@ -180,23 +180,13 @@ final class TypeInference {
         return syntax.variable(name)
                 .map(this::of)
                 .or(() -> syntax.inputOf(name).map(reference -> new LambdaParameters(types).type(reference, 0)))
-                .or(() -> types.named(name).map(type -> named(type, name)))
+                .or(() -> types.named(name).map(StaticType::of))
                 .or(() -> types.field(name).map(field -> field(field, name)))
                 .or(() -> new LibraryResults(types).listed(name))
                 .or(() -> types.property(name, types.possibleOwners(name).stream())
                         .map(field -> field(field, name)))
                 .or(() -> new LibraryResults(types).byName(name, Trees.nameOf(name)))
                 .orElse(StaticType.FOREIGN);
-    }
-
-    /** In {@code map(Map.Entry::getValue)}, the class has the type arguments of the input on which it is called. */
-    private StaticType named(String type, Expression name) {
-        return syntax.calledOn(name)
-                .filter(call -> syntax.isReference(call) && !call.name().equals(BodySyntax.CONSTRUCTOR))
-                .map(call -> of(call.arguments().get(0)))
-                .flatMap(input -> types.generics.supertype(input, type::equals))
-                .map(input -> StaticType.of(type).with(input.arguments()))
-                .orElse(StaticType.of(type));
     }
 
     private StaticType result(Expression.Call call) {
