@@ -85,7 +85,7 @@ final class LostUpdateCheck {
     /** Returns a non-job writer or a request whose edit a change can undo. */
     private Optional<Member> rival(Member member, Site site, Entity entity, FencedTable table) {
         List<Member> requests = paths.requests(table);
-        Optional<Member> any = writers.of(entity, table).or(() -> writers.among(requests));
+        Optional<Member> any = writers.among(requests).or(() -> writers.of(entity, table));
         ColumnConflicts conflicts = new ColumnConflicts(orm, writes, entity, table);
         return any.isPresent() && conflicts.writesOnlyChanges()
                 ? conflicts.writer(site.origin().change(), jobsAt(member, site).toList(), requests)
@@ -204,6 +204,7 @@ final class LostUpdateCheck {
                         + (paths.requests(table).contains(writer) ? "request handler " : "@NonJobWriter ")
                         + PathMessages.name(writer) + " commits between the job's read and its write.",
                 "Load " + name + " with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
-                        + " and in the writer. Put that lock on a new finder, because it fails outside a transaction.");
+                        + " and in the writer. Put that lock on a new finder. It fails outside a transaction, so make"
+                        + " both methods @Transactional if they are in none.");
     }
 }
