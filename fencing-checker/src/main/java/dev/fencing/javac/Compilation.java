@@ -249,8 +249,8 @@ final class Compilation {
         }
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         JavaChecker made = new JavaChecker(module, all, today, false);
-        dependOnDialect = (found, file) ->
-                unknown.refutable(found, file, parser -> new JavaChecker(modules.apply(parser), all, today, false));
+        dependOnDialect = (found, file) -> unknown.refutable(
+                found, file, all, parser -> new JavaChecker(modules.apply(parser), all, today, false));
         if (!all.claims().isEmpty()) {
             // Matching uses up the entries of a baseline, so looking ahead needs a second one.
             CompilerBaseline ahead = baselines.get();

@@ -12,9 +12,11 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.script.Statements;
+import dev.fencing.table.Declarations;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -29,23 +31,31 @@ final class UnknownDialect {
     private final DialectChooser chooser = new DialectChooser("auto", List.of());
     private final Map<Dialect, JavaChecker> checkers = new HashMap<>();
 
-    /** Whether databases disagree on some SQL that has been read. Without that, no further analysis is needed. */
-    private boolean isAmbiguous;
+    /** The strings on which databases disagree, in lower case. */
+    private final Set<String> ambiguous = new HashSet<>();
 
     /** Returns the reading of a string for the main analysis. */
     Reading read(SqlText text) {
         Reading reading = chooser.of(text);
-        isAmbiguous = isAmbiguous
-                || (SqlShapes.hasClause(text.text())
-                        && !Statements.read(text, reading).ambiguous().isEmpty());
+        if (SqlShapes.hasClause(text.text())
+                && !Statements.read(text, reading).ambiguous().isEmpty()) {
+            ambiguous.add(text.text().toLowerCase(Locale.ROOT));
+        }
         return reading;
     }
 
+    /** Whether such a string names a declared table. Otherwise, three further analyses would change nothing. */
+    private boolean concerns(Declarations tables) {
+        return tables.names().stream()
+                .anyMatch(table -> ambiguous.stream().anyMatch(text -> text.contains(table.name())));
+    }
+
     /** Returns the errors of a file that some driver would remove. */
-    Set<Finding> refutable(List<Finding> findings, SourceFile file, Function<SqlParser, JavaChecker> newChecker) {
+    Set<Finding> refutable(
+            List<Finding> findings, SourceFile file, Declarations tables, Function<SqlParser, JavaChecker> newChecker) {
         Set<Integer> places = errors(findings);
         Set<Finding> refutable = new HashSet<>();
-        if (!isAmbiguous || places.isEmpty()) {
+        if (places.isEmpty() || !concerns(tables)) {
             return refutable;
         }
         for (Dialect database : DialectChooser.POSSIBLE) {
