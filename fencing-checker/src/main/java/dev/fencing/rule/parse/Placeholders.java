@@ -2,6 +2,7 @@ package dev.fencing.rule.parse;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.write.Write;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,5 +52,10 @@ public record Placeholders(int count, int beforeGaps, int afterGaps) {
                 .filter(each -> each.kind() == TokenKind.PARAMETER)
                 .map(Token::value)
                 .toList();
+    }
+
+    /** Whether an update has no part that is computed at run time, so that all its columns are known. */
+    public static boolean hasNoGap(Write.Update update) {
+        return !update.at().has(TokenKind.HOLE);
     }
 }

@@ -22,7 +22,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
-import dev.fencing.sql.TokenKind;
+import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
@@ -125,8 +125,7 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, Entity entity, Fenc
         }
         return found.stream()
                 .filter(each -> each.mayWrite(table.name()))
-                .flatMap(each -> each.write() instanceof Write.Update update
-                                && !update.at().has(TokenKind.HOLE)
+                .flatMap(each -> each.write() instanceof Write.Update update && Placeholders.hasNoGap(update)
                         ? writes.assigned(each, table.name())
                         : Stream.of(ANY));
     }

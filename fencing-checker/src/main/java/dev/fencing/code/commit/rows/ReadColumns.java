@@ -4,11 +4,11 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.Closure;
 import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.check.ClaimNames;
 import dev.fencing.rule.check.RowRead;
 import java.util.HashMap;
 import java.util.Locale;
@@ -38,7 +38,7 @@ public final class ReadColumns {
     static RowMapping of(TransactionModel model, Invocation call, RowRead read) {
         Map<String, String> labels = new HashMap<>(read.columns());
         if (read.returnsWholeRow()) {
-            ExecutedSql.columnsOf(read.table()).forEach(each -> labels.put(each, each));
+            ClaimNames.columnsOf(read.table()).forEach(each -> labels.put(each, each));
         }
         Map<String, String> columns = new HashMap<>();
         attributes(model, call, read, labels.keySet())

@@ -4,13 +4,13 @@ import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.check.ClaimNames;
 import dev.fencing.table.ClaimTable;
 import java.util.HashMap;
 import java.util.List;
@@ -39,8 +39,8 @@ public record RowMapping(
         Optional<Entities.Entity> entity) {
     static RowMapping ofEntity(TransactionModel model, ClaimTable table, Entities.Entity entity) {
         ClaimTable declared = model.sql().declarationOf(table);
-        List<String> inTable = ExecutedSql.columnsOf(declared);
-        List<String> inQuery = ExecutedSql.columnsOf(table);
+        List<String> inTable = ClaimNames.columnsOf(declared);
+        List<String> inQuery = ClaimNames.columnsOf(table);
         Map<String, String> columns = new HashMap<>();
         for (int i = 0; i < inTable.size(); i++) {
             columns.put(Entities.of(model.module()).attribute(entity, inTable.get(i)), inQuery.get(i));

@@ -23,6 +23,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.check.ClaimNames;
 import dev.fencing.rule.check.ClaimStatements;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.rule.check.StatementTrait;

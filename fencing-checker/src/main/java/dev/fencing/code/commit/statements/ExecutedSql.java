@@ -294,17 +294,6 @@ public final class ExecutedSql {
         return declarations.claim(tableOf(table)).orElse(table);
     }
 
-    /** Returns the columns of a claim, in the same order for a table and its entity. */
-    public static List<String> columnsOf(ClaimTable table) {
-        return Stream.of(
-                        Stream.of(table.epochColumn(), table.statusColumn(), table.leaseColumn()),
-                        table.holderColumn().stream(),
-                        table.keyColumns().stream())
-                .flatMap(each -> each)
-                .filter(each -> !each.equals(ClaimTable.NONE))
-                .toList();
-    }
-
     /** Returns the claim tables under the names of their entities. */
     List<ClaimTable> claimEntities() {
         return entities.claims();

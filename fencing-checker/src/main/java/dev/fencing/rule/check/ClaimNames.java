@@ -1,4 +1,4 @@
-package dev.fencing.code.commit.statements;
+package dev.fencing.rule.check;
 
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.BoundValue.Selected;
@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * Translates a query between the names of a claim table and those of its entity, so that a lock in SQL can serve a
  * claim in JPQL, and the other way round.
  */
-record ClaimNames(ClaimTable from, ClaimTable to) {
+public record ClaimNames(ClaimTable from, ClaimTable to) {
 
     /** Returns the same column of the translated query, which has the same parameters. */
-    Selected translate(Selected column, SqlParser parser) {
+    public Selected translate(Selected column, SqlParser parser) {
         List<String> sources = names(from);
         List<String> targets = names(to);
         // A name that only the other side gives to a column of the claim means something else here.
@@ -46,8 +46,19 @@ record ClaimNames(ClaimTable from, ClaimTable to) {
                         : Optional.empty());
     }
 
+    /** Returns the columns of a claim, in the same order for a table and its entity. */
+    public static List<String> columnsOf(ClaimTable table) {
+        return Stream.of(
+                        Stream.of(table.epochColumn(), table.statusColumn(), table.leaseColumn()),
+                        table.holderColumn().stream(),
+                        table.keyColumns().stream())
+                .flatMap(each -> each)
+                .filter(each -> !each.equals(ClaimTable.NONE))
+                .toList();
+    }
+
     private static List<String> names(ClaimTable table) {
-        return Stream.concat(Stream.of(table.name().name()), ExecutedSql.columnsOf(table).stream())
+        return Stream.concat(Stream.of(table.name().name()), columnsOf(table).stream())
                 .toList();
     }
 }
