@@ -3,8 +3,10 @@ package dev.fencing.code;
 import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.commit.program.OpenInView;
 import dev.fencing.code.commit.program.OtherModules;
+import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.NameFacts;
+import dev.fencing.code.paths.DynamicPools;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.resolve.Names;
@@ -15,6 +17,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.MappedClass;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Creates a module with a configured SQL dialect, for javac and the plugin. Not part of the supported API. */
@@ -46,11 +49,21 @@ public final class ConfiguredModule {
         new OpenInView(file -> files.test(file.path())).applyTo(program);
     }
 
+    /**
+     * Tells a program which names the primary pool of dynamic-datasource has in that library's settings; none for the
+     * default.
+     */
+    public static void configureDynamicPools(ProgramIndex program, List<String> primary) {
+        new DynamicPools(primary.isEmpty() ? Set.of(DataSources.DYNAMIC_PRIMARY) : Set.copyOf(primary))
+                .applyTo(program);
+    }
+
     /** Returns a copy of a module in which every premise is granted. Its results must not be used as a verdict. */
     public static Module assumingAll(Module module) {
         ProgramIndex copy = Assumptions.grantedInCopyOf(module.index());
         NameFacts.of(module.index()).applyTo(copy);
         OpenInView.of(module.index()).applyTo(copy);
+        DynamicPools.of(module.index()).applyTo(copy);
         return new Module(copy);
     }
 

@@ -194,7 +194,7 @@ public final class JavaChecker {
                 new LockedQueryCheck(declaredSql, queries),
                 new RepeatedKeyCheck(orm, declaredSql, queries, summaries, protocols));
         this.crossFile = new CrossFileChecker(
-                orm.graph(), writes, pathCheck, unreadCode, jobStarts, workerCalls, proofs.faults(), followsPaths);
+                orm, paths, writes, pathCheck, unreadCode, jobStarts, workerCalls, proofs.faults(), followsPaths);
         this.files = new EvaluatedFiles(program, sql, fileChecker, crossFile::needsEveryFile);
         this.advice = new EpochAdvice(facts, declarations);
         this.details = new FindingDetails(program, files, pathCheck, jobStarts);

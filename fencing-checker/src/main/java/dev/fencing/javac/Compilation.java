@@ -211,6 +211,7 @@ final class Compilation {
                 paths::classesBelow);
         Naming naming = CompilerNaming.of(outside, paths);
         boolean isOpenInViewOff = CompilerOpenInView.isOff(paths);
+        Optional<List<String>> primaryPools = CompilerDynamicPools.primary(paths);
         List<SourceFile> withEnums =
                 Stream.concat(sorted.stream(), retained.enums().stream()).toList();
         Function<SqlParser, Module> modules = parser -> {
@@ -219,6 +220,8 @@ final class Compilation {
             if (isOpenInViewOff) {
                 ConfiguredModule.disableOpenInView(ConfiguredModule.index(made), file -> true);
             }
+            primaryPools.ifPresent(
+                    names -> ConfiguredModule.configureDynamicPools(ConfiguredModule.index(made), names));
             return made;
         };
         UnknownDialect unknown = new UnknownDialect();

@@ -47,7 +47,8 @@ public enum Rule {
     IncomparableEpochs(Severity.WARNING, "A table is written with epochs of different counters"),
     RevivedJob(Severity.WARNING, "An expired lease makes a finished job run again"),
     RepeatedKey(Severity.WARNING, "Two jobs of a claim table can have the same key"),
-    IneffectiveDeclaration(Severity.WARNING, "An annotation does not protect the table that its code uses");
+    IneffectiveDeclaration(Severity.WARNING, "An annotation does not protect the table that its code uses"),
+    UnverifiableDatabase(Severity.WARNING, "A job may write a fenced table in another database than that of its lease");
 
     /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

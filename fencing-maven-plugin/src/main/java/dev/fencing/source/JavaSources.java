@@ -337,6 +337,14 @@ public final class JavaSources {
         ConfiguredModule.disableOpenInView(index(), files);
     }
 
+    /** Tells the analysis what the modules that configure dynamic-datasource call their primary pools. */
+    public void configureDynamicPools(List<List<String>> primary) {
+        if (!primary.isEmpty()) {
+            ConfiguredModule.configureDynamicPools(
+                    index(), primary.stream().flatMap(List::stream).toList());
+        }
+    }
+
     /** Returns the warnings about declarations on classes whose own table is not certain. */
     public List<String> doubts() {
         return MappedTables.doubts(index(), true);

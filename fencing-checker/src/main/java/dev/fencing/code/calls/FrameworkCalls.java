@@ -122,9 +122,14 @@ public final class FrameworkCalls {
 
     /** Whether Spring publishes the result of another listener, or of an aggregate's method, to a listener. */
     public boolean receivesResults(Member listener) {
+        return returningTo(listener).findAny().isPresent();
+    }
+
+    /** Returns the listeners and the methods of aggregates whose results a listener may receive. */
+    public Stream<Member> returningTo(Member listener) {
         return Stream.concat(listeners.stream(), aggregates.stream())
                 .filter(each -> !each.method().isVoid())
-                .anyMatch(each -> !isUnrelated(
+                .filter(each -> !isUnrelated(
                         listener,
                         module.qualified(
                                 each.method().resultArguments().stream()

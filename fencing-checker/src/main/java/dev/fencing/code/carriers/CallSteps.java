@@ -25,6 +25,7 @@ record CallSteps(ForeignFlow flow, SearchPlace site) {
 
     /** Follows the object from an argument, or from the receiver. */
     void given(int position) {
+        flow.givenTo(site, position);
         Expression.Call call = site.call();
         List<Member> targets = site.frame().body().targets(call);
         if (targets.stream().anyMatch(flow::isClaimMethod)

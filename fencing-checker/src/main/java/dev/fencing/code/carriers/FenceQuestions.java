@@ -9,6 +9,19 @@ import java.util.List;
 /** What a search asks the value analysis about the code that its object reaches. */
 public interface FenceQuestions {
 
+    /** The answers for an object that has no epoch. */
+    FenceQuestions NONE = new FenceQuestions() {
+        @Override
+        public Use given(TypedBody body, Span expression) {
+            return new Use(List.of(), List.of());
+        }
+
+        @Override
+        public boolean presents(Callee callee, int position) {
+            return false;
+        }
+    };
+
     /**
      * What a member does with a foreign object.
      *

@@ -18,12 +18,14 @@ import dev.fencing.code.types.Lambdas;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** One search: from an expression with a foreign object to a member that presents its epoch. */
+/** One search: from an expression with an object to a member that presents its epoch, or to all calls that get it. */
 public final class ForeignFlow {
 
     final ProgramIndex module;
@@ -34,7 +36,9 @@ public final class ForeignFlow {
     final FenceQuestions fences;
 
     private final SearchPlace start;
+    private final Predicate<Mention> ends;
     private final Predicate<Span> judged;
+    private final Set<Map.Entry<SearchPlace, Integer>> operands = new LinkedHashSet<>();
     private final Set<SearchPlace> seen = new HashSet<>();
     private final Set<Map.Entry<SearchPlace, Integer>> inputs = new HashSet<>();
     private final Deque<Runnable> pending = new ArrayDeque<>();
@@ -45,6 +49,16 @@ public final class ForeignFlow {
      * have a finding or a search of their own.
      */
     public ForeignFlow(ProgramIndex module, FenceQuestions fences, Mention start, Predicate<Span> judged) {
+        this(module, fences, start, judged, any -> false);
+    }
+
+    private ForeignFlow(
+            ProgramIndex module,
+            FenceQuestions fences,
+            Mention start,
+            Predicate<Span> judged,
+            Predicate<Mention> ends) {
+        this.ends = ends;
         this.module = module;
         this.graph = CallGraph.of(module);
         this.frames = new Frames(graph);
@@ -55,9 +69,46 @@ public final class ForeignFlow {
         this.stores = new Stores(this);
     }
 
+    /**
+     * Returns the calls that may be given an object or a closure, or nothing if the search runs out of steps.
+     *
+     * @param type the class of the object, unless it is a closure
+     * @param ends selects the expressions that are known to have another object
+     */
+    public static Optional<List<CallOperand>> calls(
+            ProgramIndex module, Mention start, Optional<String> type, Predicate<Mention> ends) {
+        ForeignFlow flow = new ForeignFlow(module, FenceQuestions.NONE, start, any -> false, ends);
+        type.ifPresent(flow.holders::add);
+        return Budget.separately(() -> {
+            flow.search();
+            return flow.operands.stream()
+                    .filter(each -> type.isEmpty() || flow.mayHaveClass(each.getKey(), each.getValue(), type.get()))
+                    .map(each -> new CallOperand(
+                            each.getKey().frame().member(), each.getKey().call(), each.getValue()))
+                    .toList();
+        });
+    }
+
+    /** The search also follows the objects that only hold ours, such as a decorator with the same interface. */
+    private boolean mayHaveClass(SearchPlace call, int position, String type) {
+        for (Expression operand : call.frame().body().operands(call.call(), position, false)) {
+            Targets.Found found = new Targets(this).of(call.to(operand));
+            String declared = call.to(operand).type().content().name();
+            if (found.isComplete() ? found.classes().contains(type) : graph.mayBe(declared, type)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns a member that presents the epoch of the object, which has this type. */
     public Optional<Member> presenter(StaticType type) {
         holders.addForeign(type);
+        search();
+        return presenter;
+    }
+
+    private void search() {
         // A field or call that is found late may matter at a place that was visited early.
         for (int known = -1; presenter.isEmpty() && known < holders.size() + frames.size(); ) {
             known = holders.size() + frames.size();
@@ -70,7 +121,10 @@ public final class ForeignFlow {
                 pending.remove().run();
             }
         }
-        return presenter;
+    }
+
+    void givenTo(SearchPlace call, int position) {
+        operands.add(Map.entry(call, position));
     }
 
     /** Notes that the value of an expression may be the object, or lead to it. */
@@ -104,7 +158,10 @@ public final class ForeignFlow {
     }
 
     private boolean isNew(SearchPlace place) {
-        return seen.add(place) && !isClaimMethod(place.frame().member()) && !isJudged(place);
+        return seen.add(place)
+                && !isClaimMethod(place.frame().member())
+                && !isJudged(place)
+                && !ends.test(new Mention(place.frame().member(), place.at()));
     }
 
     private boolean isJudged(SearchPlace place) {

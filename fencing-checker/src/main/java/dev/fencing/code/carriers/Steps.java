@@ -5,6 +5,7 @@ import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.dataflow.EpochResults;
+import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
@@ -42,6 +43,10 @@ record Steps(ForeignFlow flow) {
             assign(place, loop.before().get(0));
         } else if (parent instanceof Statement.Return) {
             syntax.function(parent).ifPresent(function -> returnFrom(frame, function));
+            if (syntax.enclosingClosure(place.at()).isEmpty()
+                    && flow.graph.methodAnnotations(frame.member()).anyMatch(ThreadTransactions::declaresBean)) {
+                flow.stores.inBean(place);
+            }
         } else if (parent instanceof Statement.Choose choice) {
             match(frame, choice.cases());
         } else if (parent instanceof Statement.Yield) {

@@ -1,14 +1,17 @@
 package dev.fencing.code.carriers;
 
 import dev.fencing.code.dataflow.EpochObjects;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Lambdas;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +63,16 @@ final class Stores {
                 .fields(type.name())
                 .filter(flow.holders::has)
                 .forEach(this::everywhere);
+    }
+
+    /** Accounts for the result of a bean method, which Spring may inject anywhere. */
+    void inBean(SearchPlace bean) {
+        inEveryInstance(bean.type());
+        Member method = bean.frame().member();
+        StaticType declared = new TypeScope(flow.module, method).result(method.method());
+        if (declared.isContainer() || Lambdas.isClosure(bean.at())) {
+            injectedAs(declared).forEach(this::everywhere);
+        }
     }
 
     /** Returns the field that a generated constructor with so many parameters assigns from one of them. */
@@ -157,15 +170,19 @@ final class Stores {
     /** A queue that is injected into one bean may be injected into others. */
     private Stream<KnownField> sameBean(KnownField field) {
         StaticType type = flow.holders.typeOf(field);
-        if (!type.isContainer() || !isInjected(field)) {
-            return Stream.empty();
-        }
+        return type.isContainer() && !field.field().arguments().isEmpty() && isInjected(field)
+                ? injectedAs(type)
+                : Stream.empty();
+    }
+
+    private Stream<KnownField> injectedAs(StaticType type) {
         return flow.module
                 .allTypes()
                 .flatMap(Known::fields)
-                .filter(each -> !each.field().arguments().isEmpty()
-                        && flow.holders.typeOf(each).equals(type)
-                        && isInjected(each));
+                .filter(each ->
+                        each.field().arguments().isEmpty() == type.arguments().isEmpty()
+                                && flow.holders.typeOf(each).equals(type)
+                                && isInjected(each));
     }
 
     private boolean isInjected(KnownField field) {

@@ -4,9 +4,13 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.claims.WorkerCallCheck;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.jobs.JobStartCheck;
+import dev.fencing.code.checks.paths.OtherDatabaseCheck;
 import dev.fencing.code.checks.paths.PathCheck;
+import dev.fencing.code.checks.paths.TriggeredWriterCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
 import dev.fencing.code.commit.goals.WorkerFaults;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.StoredStatements;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.SourceFile;
@@ -22,6 +26,8 @@ public final class CrossFileChecker {
     private final CallGraph graph;
     private final ProgramWrites writes;
     private final PathCheck pathCheck;
+    private final TriggeredWriterCheck triggeredWriters;
+    private final OtherDatabaseCheck otherDatabases;
     private final UnreadCodeCheck unreadCode;
     private final JobStartCheck jobStarts;
     private final WorkerCallCheck workerCalls;
@@ -30,7 +36,8 @@ public final class CrossFileChecker {
     private final Map<String, List<EntryPoint>> entryPoints = new TreeMap<>();
 
     public CrossFileChecker(
-            CallGraph graph,
+            OrmAnalysis orm,
+            Paths paths,
             ProgramWrites writes,
             PathCheck pathCheck,
             UnreadCodeCheck unreadCode,
@@ -38,7 +45,9 @@ public final class CrossFileChecker {
             WorkerCallCheck workerCalls,
             WorkerFaults workerFaults,
             boolean followsPaths) {
-        this.graph = graph;
+        this.graph = orm.graph();
+        this.triggeredWriters = new TriggeredWriterCheck(orm, paths);
+        this.otherDatabases = new OtherDatabaseCheck(orm, paths);
         this.writes = writes;
         this.pathCheck = pathCheck;
         this.unreadCode = unreadCode;
@@ -55,6 +64,10 @@ public final class CrossFileChecker {
         FileFindings findings = local.findings();
         if (followsPaths || local.callsOtherModule()) {
             entryPoints.put(file.path(), pathCheck.check(file, findings));
+        }
+        if (followsPaths) {
+            graph.members(file).forEach(member -> triggeredWriters.check(member, findings));
+            otherDatabases.check(file, findings);
         }
         unreadCode.check(file, findings);
         graph.members(file).stream()

@@ -46,25 +46,36 @@ public final class EntityChanges {
     private final EntityTypes types;
     private final EntityOrigins origins;
     private final boolean withGetters;
+    private final boolean endsAtWriters;
     private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize);
     private @Nullable Set<Member> forcing;
 
     public EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes) {
-        this(graph, entities, scopes, true);
+        this(graph, entities, scopes, true, true);
     }
 
-    private EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes, boolean withGetters) {
+    private EntityChanges(
+            CallGraph graph, FencedEntities entities, Contexts scopes, boolean withGetters, boolean endsAtWriters) {
         this.graph = graph;
         this.entities = entities;
         this.scopes = scopes;
         this.types = new EntityTypes(graph, entities);
         this.origins = new EntityOrigins(types, false);
         this.withGetters = withGetters;
+        this.endsAtWriters = endsAtWriters;
     }
 
     /** Returns the same analysis without the defaults and caches that getters fill. It proves nothing. */
     public EntityChanges withoutGetters() {
-        return new EntityChanges(graph, entities, scopes, false);
+        return new EntityChanges(graph, entities, scopes, false, endsAtWriters);
+    }
+
+    /**
+     * Returns the same analysis, in which a non-job writer leaves the change of its parameter to its callers, as other
+     * methods do.
+     */
+    public EntityChanges throughWriters() {
+        return new EntityChanges(graph, entities, scopes, withGetters, false);
     }
 
     EntityOrigins origins() {
@@ -183,7 +194,8 @@ public final class EntityChanges {
                         types.isMapped(member.className()) ? member.method().annotations() : graph.annotations(member),
                         "UnfencedWriteAllowed")
                 || new FencedJobMethods(graph).isJob(member)
-                || (!member.method().isPrivate()
+                || (endsAtWriters
+                        && !member.method().isPrivate()
                         && !new Roles(graph.module()).nonJobTables(member).isEmpty());
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class SavingCalls {
     private SavingCalls() {}
 
-    static Stream<Member> in(CallGraph graph) {
+    public static Stream<Member> in(CallGraph graph) {
         return Stream.concat(graph.calling(SavingCalls::maySave), inCompiledCode(graph));
     }
 

@@ -2,6 +2,9 @@ package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.carriers.CallOperand;
+import dev.fencing.code.carriers.ForeignFlow;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.ThreadTransactions;
@@ -17,16 +20,26 @@ import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Finds the classes of which code may have an object without its proxy: one that it creates, or {@code this}. */
-final class BareObjects {
+/**
+ * Finds the objects that have no proxy, and the calls that get them. Such an object comes from {@code new}, from
+ * {@code this} or from reflection.
+ *
+ * <pre>{@code
+ * void join() { registry.add(this); }
+ * void tick() { registry.forEach(Task::run); }   // no annotation on run() takes effect
+ * }</pre>
+ */
+public final class BareObjects {
 
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Map<String, Boolean> created = new HashMap<>();
     private final Map<String, Boolean> existing = new HashMap<>();
 
-    BareObjects(CallGraph graph) {
+    public BareObjects(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
     }
@@ -36,12 +49,58 @@ final class BareObjects {
         return existing.computeIfAbsent(
                 type,
                 key -> areCreated(type)
-                        || comeFromReflection(type)
-                        || graph.withSubtypes(type)
-                                .flatMap(each -> module.withSupertypes(each).stream())
-                                .distinct()
-                                .flatMap(each -> module.type(each).stream())
-                                .anyMatch(this::handsOutItself));
+                        || reflected(type).findAny().isPresent()
+                        || handedOut(type).findAny().isPresent());
+    }
+
+    /**
+     * Returns the expressions that create an object of a class or of a subclass, or that pass one on as {@code this}.
+     */
+    public Stream<Mention> origins(String type) {
+        Stream<Mention> made = graph.withSubtypes(type)
+                .flatMap(each ->
+                        module.mentions().find(Names.simple(each)).flatMap(use -> creation(use, each).stream()));
+        // A proxy returns itself in place of this.
+        return Stream.concat(
+                made,
+                handedOut(type).filter(each -> graph.results(each.member()).noneMatch(each::equals)));
+    }
+
+    /** Returns the calls that may get the object from an origin, or nothing if the search runs out of steps. */
+    public Optional<List<CallOperand>> calls(Mention origin, String type) {
+        return ForeignFlow.calls(module, origin, Optional.of(type), this::isOtherObject);
+    }
+
+    /** Examples are {@code getBean(job.getClass())} and {@code initializeBean(job, name)}, which return a proxy. */
+    private boolean isOtherObject(Mention value) {
+        TypedBody body = graph.body(value.member());
+        if (!(value.at() instanceof Expression.Call call) || body.type(call).isContainer()) {
+            return false;
+        } else if (!body.targets(call).isEmpty()) {
+            return body.targets(call).stream().allMatch(each -> declaresBean(each) && returnsBeanToCallers(each));
+        }
+        String owner = body.owner(call);
+        return call.name().equals("getClass")
+                || !(graph.isApplication(owner) || Containers.mayReturnOperand(owner, call.name()));
+    }
+
+    private Optional<Mention> creation(Mention use, String type) {
+        TypedBody body = graph.body(use.member());
+        if (use.at() instanceof Expression.New made) {
+            return module.qualified(made.type(), use.member().in()).equals(type) ? Optional.of(use) : Optional.empty();
+        } else if (!body.types().named(use.at()).equals(Optional.of(type))) {
+            return Optional.empty();
+        }
+        // Job::new, or a generated builder
+        return body.syntax()
+                .calledOn(use.at())
+                .filter(call -> call.name().equals(BodySyntax.CONSTRUCTOR)
+                        || body.targets(call).isEmpty())
+                .map(call -> new Mention(use.member(), call));
+    }
+
+    private boolean declaresBean(Member method) {
+        return graph.methodAnnotations(method).anyMatch(ThreadTransactions::declaresBean);
     }
 
     /** Whether the sources create an object of a class, other than only to give it to Spring. */
@@ -78,7 +137,7 @@ final class BareObjects {
     private boolean isOnlyBean(TypedBody body, Expression.New made) {
         Member method = body.member();
         BodySyntax syntax = body.syntax();
-        return graph.methodAnnotations(method).anyMatch(ThreadTransactions::declaresBean)
+        return declaresBean(method)
                 && (graph.callers(method).isEmpty() || returnsBeanToCallers(method))
                 && syntax.initialized(made).map(syntax::uses).orElse(List.of(made)).stream()
                         .allMatch(use -> BodySyntax.position(syntax.results(method.method()), use) >= 0
@@ -93,24 +152,33 @@ final class BareObjects {
                                 Names.simple(each.type()), each.values().keySet()));
     }
 
-    private boolean handsOutItself(Known type) {
+    private Stream<Mention> handedOut(String type) {
+        return graph.withSubtypes(type)
+                .flatMap(each -> module.withSupertypes(each).stream())
+                .distinct()
+                .flatMap(each -> module.type(each).stream())
+                .flatMap(this::handedOutBy);
+    }
+
+    private Stream<Mention> handedOutBy(Known type) {
         return graph.members(type.file()).stream()
                 .filter(member -> type.type().span().contains(member.method().span()))
-                .anyMatch(member -> {
+                .flatMap(member -> {
                     BodySyntax syntax = graph.body(member).syntax();
                     return syntax.expressions().stream()
                             .filter(each -> Trees.isThis(each)
                                     && isPassedOn(syntax, each)
                                     && !isOnlyDescribed(graph.body(member), each))
-                            .anyMatch(each -> each instanceof Expression.Select outer
+                            .filter(each -> each instanceof Expression.Select outer
                                     ? Trees.nameOf(outer.target())
                                             .equals(type.type().name())
-                                    : member.in().isSame(type));
+                                    : member.in().isSame(type))
+                            .map(each -> new Mention(member, each));
                 });
     }
 
     /** A logger, a gauge and the source of an event do not give the object to code that would run a job on it. */
-    private boolean isOnlyDescribed(TypedBody body, Expression object) {
+    public boolean isOnlyDescribed(TypedBody body, Expression object) {
         return body.syntax()
                 .consumer(object)
                 .filter(call -> body.operations(call).contains(new Operation.Logs())
@@ -129,20 +197,22 @@ final class BareObjects {
                         || user instanceof Statement.Run);
     }
 
-    private boolean comeFromReflection(String type) {
+    /** Returns the results of reflection that may be objects of a class. */
+    public Stream<Mention> reflected(String type) {
         return graph.calling(SpringTransactions::returnsBareObject)
                 .map(graph::body)
-                .anyMatch(body -> body.syntax().calls().stream()
+                .flatMap(body -> body.syntax().calls().stream()
                         .filter(call -> SpringTransactions.returnsBareObject(call.name())
                                 && body.targets(call).isEmpty()
                                 && !(body.types().isStatic(call)
                                         && call.arguments().isEmpty()))
                         .flatMap(call ->
                                 body.syntax().initialized(call).map(body.syntax()::uses).orElse(List.of(call)).stream())
-                        .map(use -> body.type(body.syntax()
+                        .map(use -> body.syntax()
                                 .parent(use)
                                 .filter(Expression.Cast.class::isInstance)
-                                .orElse(use)))
-                        .anyMatch(made -> graph.mayBe(made.name(), type)));
+                                .orElse(use))
+                        .filter(made -> graph.mayBe(body.type(made).name(), type))
+                        .map(made -> new Mention(body.member(), made)));
     }
 }

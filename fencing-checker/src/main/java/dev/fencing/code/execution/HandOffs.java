@@ -2,6 +2,7 @@ package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.carriers.CallOperand;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Containers;
@@ -99,6 +100,22 @@ public record HandOffs(CallGraph graph) {
                                 .anyMatch(type -> BackgroundWork.changesThread(type, call.name()))
                         || BackgroundWork.changesThread(body.owner(call), call.name())
                         || (!call.arguments().isEmpty() && Placements.isParallel(body.syntax(), call)));
+    }
+
+    /**
+     * Whether a call runs an operand on another thread, as in {@code pool.execute(task)} and {@code thread.start()}.
+     */
+    public boolean startsTask(CallOperand task) {
+        TypedBody body = graph.body(task.member());
+        Expression.Call call = task.call();
+        if (task.isReceiver()) {
+            return call.name().equals("start")
+                    && graph.isApplication(body.owner(call))
+                    && graph.module().hasSupertype(body.owner(call), BackgroundWork::isThread);
+        }
+        return changesThread(body, call)
+                || (BackgroundWork.invokesTasks(body.owner(call), call.name())
+                        && body.targets(call).isEmpty());
     }
 
     private Stream<Expression> leaving(Member member, Expression code) {

@@ -173,7 +173,8 @@ public final class JobCode {
         return isTask(member) && Components.of(graph).contains(member.className());
     }
 
-    private boolean isTask(Member member) {
+    /** Whether a method is the {@code run()} or {@code call()} of a task. */
+    public boolean isTask(Member member) {
         return member.method().parameters().isEmpty()
                 && module.withSupertypes(member.className()).stream()
                         .anyMatch(type -> BackgroundWork.isTask(

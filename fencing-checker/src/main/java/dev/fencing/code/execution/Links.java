@@ -322,7 +322,8 @@ public final class Links {
     }
 
     private Link link(TypedBody body, Expression.Call call, Member callee, Placement inner, boolean certain) {
-        Set<Placement> places = placements.within(body.member(), call, inner).collect(Collectors.toSet());
+        Placement place = placements.inheritsAsync(body, call, callee) ? Placement.ELSEWHERE : inner;
+        Set<Placement> places = placements.within(body.member(), call, place).collect(Collectors.toSet());
         return new Link(body.member(), call, callee, places, certain);
     }
 }

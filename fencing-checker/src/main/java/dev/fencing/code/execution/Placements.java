@@ -71,6 +71,7 @@ public final class Placements {
     private final CallGraph graph;
     private final Fixpoint<Holder, Placement> holders = new Fixpoint<>(this::ofUses);
     private final Map<Member, Boolean> leaving = new HashMap<>();
+    private final Map<String, List<String>> asyncHeirs = new HashMap<>();
 
     private Placements(CallGraph graph) {
         this.graph = graph;
@@ -142,9 +143,45 @@ public final class Placements {
         };
     }
 
+    /**
+     * Whether a call leaves the thread only because of an annotation elsewhere in the hierarchy of its receiver. Spring
+     * applies {@code @Async} on any type of a bean to all of its methods, whichever type declares them.
+     */
+    public boolean inheritsAsync(TypedBody body, Expression.Call call, Member callee) {
+        if (!body.targets(call).contains(callee)) {
+            // An event goes to each bean that has the listener.
+            return inheritsAsync(callee.className(), callee);
+        }
+        return !Trees.isItself(body.receiver(call)) && inheritsAsync(body.owner(call), callee);
+    }
+
+    private boolean inheritsAsync(String receiver, Member callee) {
+        if (callee.isConstructor() || callee.method().isFinal()) {
+            return false;
+        }
+        return asyncHeirs.computeIfAbsent(callee.className(), this::asyncHeirs).stream()
+                        .anyMatch(heir -> graph.module().isSubtype(heir, receiver))
+                && !isAsynchronous(callee)
+                && !new FencedJobMethods(graph).isJob(callee);
+    }
+
+    private List<String> asyncHeirs(String type) {
+        return graph.withSubtypes(type)
+                .filter(heir -> graph.applicationTypes(heir)
+                        .flatMap(in -> graph.withMetaAnnotations(in, in.type().annotations()))
+                        .anyMatch(each -> each.is("Async")))
+                .toList();
+    }
+
     private boolean isAsynchronous(Member member) {
-        return annotations(member)
-                .anyMatch(each -> BackgroundWork.isAsynchronous(Names.simple(each.type()), Attribute.constants(each)));
+        return annotations(member).anyMatch(each -> isAsynchronous(member, each));
+    }
+
+    private static boolean isAsynchronous(Member member, Annotation annotation) {
+        String name = Names.simple(annotation.type());
+        return BackgroundWork.isAsynchronous(name, Attribute.constants(annotation))
+                || BackgroundWork.retriesOnOtherThread(
+                        name, Names.simple(member.method().result()));
     }
 
     private Stream<Annotation> annotations(Member member) {
@@ -163,11 +200,10 @@ public final class Placements {
                 && !new FencedJobMethods(graph).isJob(member)
                 && annotations(member)
                         .filter(each -> seen.add(Names.simple(each.type())))
-                        .anyMatch(each ->
-                                BackgroundWork.isAsynchronous(Names.simple(each.type()), Attribute.constants(each))
-                                        || TransactionalAnnotation.of(each)
-                                                .filter(TransactionalAnnotation::excludesCaller)
-                                                .isPresent());
+                        .anyMatch(each -> isAsynchronous(member, each)
+                                || TransactionalAnnotation.of(each)
+                                        .filter(TransactionalAnnotation::excludesCaller)
+                                        .isPresent());
     }
 
     private Set<Placement> ofUses(Holder holder) {
@@ -290,11 +326,12 @@ public final class Placements {
                         .isEmpty();
         return holders.get(new Holder(callee, parameters.get(Math.min(position, parameters.size() - 1)))).stream()
                 .map(each -> leavesThread(callee, each)
+                                || (ON_CALLERS_PATH.contains(each) && inheritsAsync(body, call, callee))
                         ? Placement.ELSEWHERE
                         : startsJob && each == Placement.INLINE ? Placement.LEASED : each);
     }
 
-    boolean runsInPlace(TypedBody body, Expression.Call call) {
+    public boolean runsInPlace(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
         boolean untyped = owner.isEmpty() || owner.equals(WrittenType.ANY);
         boolean container = graph.module().hasSupertype(owner, Containers::isSynchronous)

@@ -180,7 +180,7 @@ public final class ProxyTracer {
     }
 
     /** Returns the expressions at which the search for a value's object ends, or may be incomplete. */
-    private List<Mention> origins(Member member, Expression value) {
+    public List<Mention> origins(Member member, Expression value) {
         List<Mention> origins = new ArrayList<>();
         Worklist<Mention> pending = Worklist.byIdentity(new Mention(member, value), Mention::at);
         for (Mention next : pending) {

@@ -28,6 +28,11 @@ public record SecondCallers(CallGraph graph) {
         return hasSuchAnnotation(member) || implementsLibrary(member) || isNamedInAnnotation(member);
     }
 
+    /** Whether a method overrides that of a library, with or without {@code @Override}. */
+    public boolean overridesLibrary(Member member) {
+        return !member.isConstructor() && (Links.of(graph).overridesLibrary(member) || implementsLibrary(member));
+    }
+
     private boolean hasSuchAnnotation(Member member) {
         if (graph.methodAnnotations(member)
                 .anyMatch(each -> BackgroundWork.isFallback(each) || ManagedEntities.isWriteCallback(each))) {

@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
  */
 public final class BackgroundWork {
 
+    /** The element in which an annotation names the method to call after a failure. */
+    public static final String FALLBACK = "fallbackMethod";
+
     /** Spring Modulith's event listener, which is also {@code @Async}. */
     static final String MODULE_LISTENER = "ApplicationModuleListener";
 
@@ -224,6 +227,16 @@ public final class BackgroundWork {
                 || (type.endsWith("CompletableFuture") && method.endsWith("Async"))
                 || KotlinLibrary.changesThread(type, method)
                 || method.equals("removalListener");
+    }
+
+    /** Whether an executor runs the tasks that this method is given, and waits for them. */
+    public static boolean invokesTasks(String type, String method) {
+        return method.startsWith("invoke") && THREADS.matcher(type).matches();
+    }
+
+    /** Whether Resilience4j repeats a method with this annotation and result on a thread of its own. */
+    public static boolean retriesOnOtherThread(String annotation, String result) {
+        return annotation.equals("Retry") && (result.equals("CompletableFuture") || result.equals("CompletionStage"));
     }
 
     public static boolean isThread(String type) {

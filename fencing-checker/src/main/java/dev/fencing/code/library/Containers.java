@@ -97,6 +97,19 @@ public final class Containers {
                 || method.equals("cast");
     }
 
+    /**
+     * Whether a library's method may return the very object that it or its receiver was given. An unqualified type is
+     * unknown.
+     */
+    public static boolean mayReturnOperand(String type, String method) {
+        return isContainer(type)
+                || isKeyed(type)
+                || returnsArgument(method)
+                || !type.contains(".")
+                || type.startsWith("java.")
+                || type.startsWith("kotlin.");
+    }
+
     /** Whether a method returns the first of its arguments that is not null. */
     public static boolean returnsEitherArgument(String method) {
         return method.equals("requireNonNullElse") || method.equals("firstNonNull") || method.equals("defaultIfNull");
@@ -163,5 +176,15 @@ public final class Containers {
     /** Whether the callback of a mapping method returns another container. */
     public static boolean flattens(String method) {
         return method.matches("flat.*|.*[cC]ompose.*|concatMap|chain|defer|transformToUni");
+    }
+
+    /** Whether a method of the JDK calls nothing on its argument but the methods of {@code Object}. */
+    public static boolean onlyHoldsOrPrints(String type, String method) {
+        if (isContainer(type)) {
+            return takesElement(method) || mutates(method) || looksUp(method, 0);
+        }
+        return isValue(type)
+                || method.startsWith("print")
+                || Set.of("System", "Objects", "StringBuilder").contains(LibraryTypes.simple(type));
     }
 }

@@ -1,10 +1,25 @@
 package dev.fencing.code.library;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** How code selects or creates a connection pool. Annotations and types may be given by their simple names. */
 public final class DataSources {
+
+    public static final String SET_DEFAULT_TARGET = "setDefaultTargetDataSource";
+
+    /** Spring or Hibernate calls these methods to choose the database of a connection. */
+    public static final List<String> ROUTING_METHODS =
+            List.of("determineCurrentLookupKey", "determineTargetDataSource", "resolveCurrentTenantIdentifier");
+
+    /** The annotation with which dynamic-datasource selects a pool. */
+    public static final String DYNAMIC_ANNOTATION = "com.baomidou.dynamic.datasource.annotation.DS";
+
+    public static final String DYNAMIC_KEY = "DynamicDataSourceContextHolder";
+
+    /** Its primary pool, unless a setting names another. */
+    public static final String DYNAMIC_PRIMARY = "master";
 
     private static final Set<String> WRAPPERS = Set.of(
             "SingleConnectionDataSource",
@@ -58,6 +73,25 @@ public final class DataSources {
                 || method.equals("getTargetDataSource")
                 || (LibraryTypes.simple(type).equals("Connection") && method.equals("unwrap"))
                 || (isPool(type) && (method.equals("unwrap") || method.equals("pool")));
+    }
+
+    /** Whether a method gives a template, a DAO or the factory of some sessions its pool. */
+    public static boolean setsPool(String method) {
+        return SpringTransactions.setsPool(method)
+                || method.equals("setJdbcTemplate")
+                || method.equals("setSqlSessionFactory")
+                || method.equals("setSqlSessionTemplate");
+    }
+
+    /** Whether a bean with this annotation exists only in some deployments. */
+    public static boolean isCondition(String annotation) {
+        return annotation.equals("Profile") || annotation.startsWith("Conditional");
+    }
+
+    public static boolean asksForReadOnly(String method) {
+        return method.equals("readOnly")
+                || method.equals("isReadOnly")
+                || method.equals("isCurrentTransactionReadOnly");
     }
 
     public static boolean injectsByName(String annotation) {

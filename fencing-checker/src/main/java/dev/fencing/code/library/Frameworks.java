@@ -48,4 +48,13 @@ public final class Frameworks {
     public static boolean injects(String annotation) {
         return INJECTIONS.contains(annotation);
     }
+
+    /** Whether a library calls a method of its argument, which it finds by reflection. */
+    public static boolean invokesByReflection(String type, String method) {
+        return (type.equals("java.lang.reflect.Method") && method.equals("invoke"))
+                || (type.startsWith(SPRING)
+                        && (method.equals("invokeMethod")
+                                || method.equals("setTargetObject")
+                                || type.endsWith(".ScheduledMethodRunnable")));
+    }
 }

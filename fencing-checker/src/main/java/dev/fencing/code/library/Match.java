@@ -1,12 +1,14 @@
 package dev.fencing.code.library;
 
-/** Whether a pointcut selects a method. Only a certain answer can be negated. */
-enum Match {
+/**
+ * An answer that may be uncertain, such as whether a pointcut selects a method. Only a certain answer can be negated.
+ */
+public enum Match {
     NEVER,
     MAYBE,
     ALWAYS;
 
-    static Match of(boolean isPossible, boolean isCertain) {
+    public static Match of(boolean isPossible, boolean isCertain) {
         return isCertain ? ALWAYS : isPossible ? MAYBE : NEVER;
     }
 

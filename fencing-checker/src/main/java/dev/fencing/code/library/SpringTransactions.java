@@ -177,4 +177,11 @@ public final class SpringTransactions {
     public static boolean advisesBefore(String annotation) {
         return annotation.equals("Before") || annotation.equals("Around");
     }
+
+    public static boolean advises(String annotation) {
+        return advisesBefore(annotation)
+                || annotation.equals("After")
+                || annotation.equals("AfterReturning")
+                || annotation.equals("AfterThrowing");
+    }
 }

@@ -13,6 +13,13 @@ public final class ThreadTransactions {
 
     public static final String PUBLISH_EVENT = "publishEvent";
 
+    public static final String MULTICAST_EVENT = "multicastEvent";
+
+    /** The name of the bean that delivers all events. */
+    public static final String MULTICASTER = "applicationEventMulticaster";
+
+    public static final String SET_EXECUTOR = "setTaskExecutor";
+
     /** The methods that hand an event to Spring Data, which publishes it when the entity is saved. */
     public static final Set<String> DEFERRED_EVENTS = Set.of("registerEvent", "andEvent");
 

@@ -4,11 +4,14 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,6 +46,13 @@ final class BeanMethods {
         List<Member> primary = candidates.stream().filter(this::isPrimary).toList();
         List<Member> byName =
                 candidates.stream().filter(each -> hasName(each, name)).toList();
+        if (primary.isEmpty()
+                && byName.isEmpty()
+                && areAlternatives(candidates)
+                && Names.simple(type).equals("DataSource")) {
+            // The application starts only while one of these pools is active, which is then the job's.
+            return Optional.of(Stream.empty());
+        }
         boolean nameFirst = !byName.isEmpty()
                 && (primary.isEmpty() || Names.hasAnnotation(annotations, DataSources::injectsByName));
         return results(nameFirst ? byName : primary.isEmpty() ? candidates : primary);
@@ -74,9 +84,38 @@ final class BeanMethods {
 
     /** Traces the bean of a name. One that the sources do not declare is on another pool, unless Boot creates it. */
     Optional<Stream<Mention>> named(String name) {
-        List<Member> found =
-                declared.stream().filter(each -> hasName(each, name)).toList();
+        List<Member> found = declared.stream()
+                .filter(each -> hasName(each, name) || hasUnit(each, name))
+                .toList();
         return found.isEmpty() && !DataSources.isDefaultBean(name) ? Optional.empty() : results(found);
+    }
+
+    List<Member> all() {
+        return declared;
+    }
+
+    boolean contains(Member method) {
+        return declared.contains(method);
+    }
+
+    /** Whether a call of a bean method makes a second pool, because Spring does not intercept it. */
+    boolean makesNewPool(Member method) {
+        if (!isPool(method) || !contains(method)) {
+            return false;
+        }
+        List<Annotation> onClass = method.in().type().annotations();
+        boolean isComponent =
+                Trees.hasAnnotation(onClass, "Component") && !Trees.hasAnnotation(onClass, "Configuration");
+        return isComponent
+                || Trees.hasAnnotation(onClass, "AutoConfiguration")
+                || SourceText.hasModifier(method.in().file(), method.method().span(), "static")
+                || onClass.stream()
+                        .anyMatch(each ->
+                                Attribute.constants(each, "proxyBeanMethods").contains("false"));
+    }
+
+    private boolean areAlternatives(List<Member> beans) {
+        return beans.stream().allMatch(each -> Names.hasAnnotation(graph.annotations(each), DataSources::isCondition));
     }
 
     boolean isDeclared(String name) {
@@ -104,15 +143,24 @@ final class BeanMethods {
         return DataSources.isPool(bean.method().result());
     }
 
-    private boolean isPrimary(Member bean) {
+    boolean isPrimary(Member bean) {
         return Names.hasAnnotation(bean.method().annotations(), DataSources::isPrimary);
     }
 
-    private boolean hasName(Member bean, String name) {
+    boolean hasName(Member bean, String name) {
         return names(bean).anyMatch(name::equals);
     }
 
-    private boolean hasDefaultName(Member bean) {
+    /** An entity manager is injected by the name of its persistence unit. */
+    private boolean hasUnit(Member factory, String name) {
+        return graph.body(factory).syntax().calls().stream()
+                .filter(call ->
+                        call.name().equals("persistenceUnit") || call.name().equals("setPersistenceUnitName"))
+                .flatMap(call -> call.arguments().stream())
+                .anyMatch(each -> graph.module().strings(each, factory.in()).contains(name));
+    }
+
+    boolean hasDefaultName(Member bean) {
         return names(bean).anyMatch(DataSources::isDefaultBean);
     }
 

@@ -125,6 +125,27 @@ public final class Paths {
         return mayReach(member) ? steps.computeIfAbsent(member.method(), key -> find(member)) : List.of();
     }
 
+    /**
+     * Returns the steps of all members whose findings are reported now, in an order that does not depend on that of the
+     * files.
+     */
+    public Stream<PathStep> allSteps() {
+        return reachingWrites().stream()
+                .filter(contexts::isChecked)
+                .sorted(Comparator.comparing(Member::className)
+                        .thenComparing(each -> each.method().span().start()))
+                .flatMap(this::stepsUnlessFailing);
+    }
+
+    Stream<PathStep> stepsUnlessFailing(Member member) {
+        try {
+            return steps(member).stream();
+        } catch (RuntimeException | StackOverflowError e) {
+            // It fails again when the member's own file is checked, and must not cost the other files their check.
+            return Stream.empty();
+        }
+    }
+
     /** Whether a member may have a write, or call one that has. */
     public boolean mayReach(Member member) {
         return reachingWrites().contains(member) || !graph.isIndexed(member);

@@ -8,11 +8,13 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
@@ -86,7 +88,9 @@ public final class PoolTracer {
             TypedBody body = graph.body(next.member());
             Expression.Call each = (Expression.Call) next.at();
             List<Member> callees = body.targetsWithBody(each);
-            if (callees.isEmpty() && isOtherPool(new Mention(next.member(), executor(body, each)))) {
+            if (callees.isEmpty()
+                    && (isOtherPool(new Mention(next.member(), executor(body, each)))
+                            || SessionFactories.of(graph).isOnOtherPool(body.owner(each)))) {
                 return false;
             }
             for (Member helper : callees) {
@@ -147,6 +151,15 @@ public final class PoolTracer {
                 .flatMap(this::beanName);
     }
 
+    /** Whether a value is known to get its pool from another bean than a job's, or from no bean at all. */
+    boolean hasOtherPool(Mention value) {
+        return traceToOtherPool(value, origin -> {}).flatMap(this::beanName).isPresent();
+    }
+
+    BeanMethods beans() {
+        return beans;
+    }
+
     private Optional<Mention> traceToOtherPool(Mention start, Consumer<Mention> origins) {
         Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
         for (Mention next : pending) {
@@ -172,7 +185,8 @@ public final class PoolTracer {
         int position = graph.parameter(pool);
         Optional<String> qualifier = position >= 0
                 ? beans.qualifier(
-                        member.in(), member.method().parameters().get(position).annotations())
+                        member.in(),
+                        qualifiers(member, member.method().parameters().get(position)))
                 : graph.body(member)
                         .field(pool.at())
                         .flatMap(known ->
@@ -192,6 +206,8 @@ public final class PoolTracer {
             return Optional.of(Stream.empty());
         } else if (!same.isEmpty()) {
             return in(member, same.stream());
+        } else if (Trees.isItself(value)) {
+            return Optional.of(setOn(member.className()));
         } else if (value instanceof Expression.Element element) {
             return in(member, Stream.of(element.array()));
         } else if (value instanceof Expression.Array array) {
@@ -208,8 +224,12 @@ public final class PoolTracer {
             return DataSources.isPool(created.type()) ? Optional.empty() : arguments(body, created.arguments());
         }
         Optional<KnownField> field = body.field(value);
-        if (field.isPresent() && body.syntax().variable(value).isEmpty()) {
-            return ofField(field.get());
+        // A library's getter, such as getJdbcTemplate(), returns what its object was given.
+        boolean isOwnField = field.filter(known -> !(value instanceof Expression.Call)
+                        || graph.isApplication(known.in().type().qualifiedName()))
+                .isPresent();
+        if (isOwnField && body.syntax().variable(value).isEmpty()) {
+            return ofField(field.orElseThrow());
         }
         return value instanceof Expression.Call call ? ofCall(body, call) : ofVariable(use);
     }
@@ -222,15 +242,19 @@ public final class PoolTracer {
 
     private Optional<Stream<Mention>> ofCall(TypedBody body, Expression.Call call) {
         Member member = body.member();
-        if (DataSources.bypasses(body.owner(call), call.name())) {
+        if (DataSources.bypasses(body.owner(call), call.name())
+                || body.targets(call).stream().anyMatch(beans::makesNewPool)) {
             return Optional.empty();
+        } else if (body.targets(call).stream().anyMatch(this::configuresItsArgument)) {
+            return arguments(body, call.arguments());
         } else if (!body.targets(call).isEmpty()) {
             return beans.results(targets(body, call));
         } else if (DataSources.looksUpBean(call.name())
                 && !call.arguments().isEmpty()
                 && call.arguments().get(0) instanceof Expression.Text name) {
             return beans.named(name.text().text());
-        } else if (body.types().isStatic(call)) {
+        } else if (body.types().isStatic(call)
+                && (call.receiver().isPresent() || !call.arguments().isEmpty())) {
             boolean fromUrl = DataSources.connects(call.name())
                     && call.arguments().stream()
                             .anyMatch(each -> Names.isTextType(body.type(each).name()));
@@ -240,6 +264,56 @@ public final class PoolTracer {
                 .map(each -> Stream.concat(
                         each.filter(argument -> body.type(argument.at()).isKnown()),
                         Stream.of(new Mention(member, body.receiver(call)))));
+    }
+
+    /** One helper often builds the templates or factories of all pools, so its other callers must not count. */
+    private boolean configuresItsArgument(Member helper) {
+        List<Mention> pools = setters(helper)
+                .flatMap(call -> call.arguments().stream())
+                .map(each -> new Mention(helper, each))
+                .toList();
+        return !pools.isEmpty()
+                && !beans.contains(helper)
+                && pools.stream().allMatch(each -> graph.parameter(each) >= 0);
+    }
+
+    /** Returns the pools that setters give to the objects of a class, such as a {@code JdbcDaoSupport}. */
+    private Stream<Mention> setOn(String type) {
+        return graph
+                .module()
+                .shared(
+                        Assigned.class,
+                        type,
+                        () -> new Assigned(graph.calling(DataSources::setsPool)
+                                .flatMap(member -> setters(member)
+                                        .filter(call -> {
+                                            TypedBody body = graph.body(member);
+                                            String owner = Trees.isItself(body.receiver(call))
+                                                    ? member.className()
+                                                    : body.owner(call);
+                                            return graph.isApplication(owner)
+                                                    && graph.module().isSubtype(type, owner);
+                                        })
+                                        .flatMap(call -> call.arguments().stream())
+                                        .map(pool -> new Mention(member, pool)))
+                                .toList()))
+                .values()
+                .stream();
+    }
+
+    private Stream<Expression.Call> setters(Member member) {
+        TypedBody body = graph.body(member);
+        return body.syntax().calls().stream()
+                .filter(call ->
+                        DataSources.setsPool(call.name()) && body.targets(call).isEmpty());
+    }
+
+    /** The qualifier of a setter applies to its parameter. That of a bean method names the bean itself. */
+    private List<Annotation> qualifiers(Member member, Parameter parameter) {
+        return beans.contains(member)
+                ? parameter.annotations()
+                : Stream.concat(parameter.annotations().stream(), member.method().annotations().stream())
+                        .toList();
     }
 
     private List<Member> targets(TypedBody body, Expression.Call call) {
@@ -282,6 +356,8 @@ public final class PoolTracer {
                         Stream.concat(
                                 new Usages(graph.module()).writes(known).stream(),
                                 Containers.isContainer(known.field().type())
+                                                || SpringTransactions.takesPool(
+                                                        known.field().type())
                                         ? new Usages(graph.module())
                                                 .accesses(known)
                                                 .flatMap(this::addedBy)
@@ -304,12 +380,12 @@ public final class PoolTracer {
         }
         Parameter parameter = member.method().parameters().get(position);
         Optional<Stream<Mention>> given = graph.callers(member).isEmpty()
-                ? beans.injected(member.in(), parameter.type(), parameter.name(), parameter.annotations())
+                ? beans.injected(member.in(), parameter.type(), parameter.name(), qualifiers(member, parameter))
                 : Optional.of(graph.arguments(member, position));
         return given.map(each -> Stream.concat(each, assigned));
     }
 
-    /** Returns what the body puts into the container in a variable. */
+    /** Returns what the body puts into the container in a variable, or sets as the pool of its object. */
     private Stream<Mention> added(Mention name) {
         BodySyntax syntax = graph.body(name.member()).syntax();
         return syntax.usesOf(name.at()).flatMap(use -> addedBy(new Mention(name.member(), use)));
@@ -317,10 +393,11 @@ public final class PoolTracer {
 
     private Stream<Mention> addedBy(Mention use) {
         TypedBody body = graph.body(use.member());
-        return body.type(use.at()).isContainer()
-                        && body.syntax().consumer(use.at()).isEmpty()
+        return body.syntax().consumer(use.at()).isEmpty()
                         && body.syntax().parent(use.at()).orElse(null) instanceof Expression.Call call
-                        && Containers.stores(call.name())
+                        && (body.type(use.at()).isContainer()
+                                ? Containers.stores(call.name())
+                                : DataSources.setsPool(call.name()))
                 ? call.arguments().stream().map(each -> new Mention(use.member(), each))
                 : Stream.empty();
     }

@@ -88,7 +88,7 @@ public final class Remedies {
         }
         Set<Member> proper = paths.reachingWrites().stream()
                 .filter(member -> contexts.isChecked(member) && checks.mayCheck(member))
-                .flatMap(this::stepsIn)
+                .flatMap(paths::stepsUnlessFailing)
                 .filter(step -> step.reach().check() == Reach.Check.PROVED
                         && step.next() instanceof PathStep.Call call
                         && call.reach().check() != Reach.Check.PROVED)
@@ -105,15 +105,6 @@ public final class Remedies {
                         && !proper.contains(call.callee())
                         && checks.isAtFault(step.member(), step.at(), call.callee()),
                 found -> found);
-    }
-
-    private Stream<PathStep> stepsIn(Member member) {
-        try {
-            return paths.steps(member).stream();
-        } catch (RuntimeException | StackOverflowError e) {
-            // It fails again when the member's own file is checked, and must not cost the other files their check.
-            return Stream.empty();
-        }
     }
 
     /** What is unknown about the objects of many callers is a property of the helper that they share. */

@@ -147,6 +147,9 @@ public final class Program implements AutoCloseable {
                     trees);
             sources.configureNames(names.prefixes(), names::isInSchema);
             sources.disableOpenInView(this::disablesOpenInView);
+            sources.configureDynamicPools(read.stream()
+                    .flatMap(each -> each.inputs().names().primaryPools().stream())
+                    .toList());
         }
         return sources;
     }

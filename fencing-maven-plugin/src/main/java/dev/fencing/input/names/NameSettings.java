@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param inEveryProfile whether a strategy is set outside the files of single profiles
  * @param boot whether there are settings of Spring Boot
  * @param disablesOpenInView whether {@code spring.jpa.open-in-view} is off in every profile
+ * @param primaryPools the names that dynamic-datasource is given for its primary pool, if it has any settings
  * @param prefixes the table prefixes of MyBatis-Plus in lower case; one is empty if some profile has none
  * @param quoted whether Hibernate quotes all names
  * @param hibernateSchema Hibernate's {@code default_schema}
@@ -39,6 +40,7 @@ public record NameSettings(
         boolean inEveryProfile,
         boolean boot,
         boolean disablesOpenInView,
+        Optional<List<String>> primaryPools,
         List<String> prefixes,
         boolean quoted,
         Optional<String> hibernateSchema,
@@ -54,6 +56,7 @@ public record NameSettings(
             false,
             false,
             false,
+            Optional.empty(),
             List.of(),
             false,
             Optional.empty(),
@@ -74,6 +77,8 @@ public record NameSettings(
     /** What precedes a migration tool's options for the main data source. */
     private static final String TOOL = "(?:spring\\.|quarkus\\.)?%s\\.(?:command\\.|datasources\\.default\\.)?";
 
+    private static final String DYNAMIC = "spring\\.datasource\\.dynamic\\.";
+
     private static final Pattern CURRENT_SCHEMA = Pattern.compile("(?i)[?&;](?:current)?schema=([^&;,]++)");
 
     public static NameSettings of(ConfigSources.Result config, InputLedger ledger) {
@@ -93,6 +98,9 @@ public record NameSettings(
                 values.stream().anyMatch(value -> value.key().startsWith("spring.")),
                 config.unreadable().isEmpty()
                         && config.configurations().stream().allMatch(NameSettings::isOpenInViewOff),
+                matching(values, DYNAMIC + "(?:primary|datasource\\..*)").isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(texts(values, DYNAMIC + "primary").toList()),
                 prefixes(values),
                 texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch("true"::equalsIgnoreCase),
                 only(texts(values, ".*hibernate\\.defaultschema")),

@@ -10,6 +10,7 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.orm.RestExports;
 import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.SessionFactories;
 import dev.fencing.code.paths.WrittenObjects;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -72,7 +73,7 @@ public record ChangeCheck(OrmAnalysis orm, FileFindings findings, OrmWrites reco
                 recorder.record(
                         at,
                         site.at().span(),
-                        new Reach(table, true, true)
+                        new Reach(table, !SessionFactories.of(orm.graph()).isOnOtherPool(entity.className()), true)
                                 .of(new WrittenObjects(orm.graph()).changed(member, site, written.getValue())),
                         new Wording(
                                 OrmWrites.DIRTY_CHECK,

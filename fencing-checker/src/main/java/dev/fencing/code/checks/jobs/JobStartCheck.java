@@ -2,7 +2,6 @@ package dev.fencing.code.checks.jobs;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
@@ -14,7 +13,6 @@ import dev.fencing.code.execution.JobStarts;
 import dev.fencing.code.execution.JobStarts.Opener;
 import dev.fencing.code.execution.JobStarts.Start;
 import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.FencingRuntime;
@@ -28,16 +26,12 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,14 +46,11 @@ public final class JobStartCheck {
     private final CallGraph graph;
     private final FencedJobMethods jobs;
     private final JobStarts starts;
+    private final BypassedProxyCheck proxies;
     private final LostUpdateCheck lostUpdates;
     private final LostWorkCheck lostWork;
     private final MergedTransactionsCheck merged;
     private final boolean isNeeded;
-
-    private record Call(Member caller, int start) {}
-
-    private final Map<Call, List<String>> bypassedJobs = new HashMap<>();
 
     public JobStartCheck(OrmAnalysis orm, Paths paths, MethodWrites writes) {
         this.orm = orm;
@@ -67,6 +58,7 @@ public final class JobStartCheck {
         this.graph = orm.graph();
         this.jobs = new FencedJobMethods(graph);
         this.starts = new JobStarts(graph);
+        this.proxies = new BypassedProxyCheck(orm, paths, starts);
         this.lostUpdates = new LostUpdateCheck(orm, paths, writes);
         this.lostWork = new LostWorkCheck(graph);
         this.merged = new MergedTransactionsCheck(graph, writes.declared());
@@ -93,9 +85,7 @@ public final class JobStartCheck {
             jobs.annotation(member)
                     .filter(any -> !jobs.canBeProxied(member))
                     .ifPresent(annotation -> checkUnproxied(member, annotation, findings));
-            jobs.annotation(member)
-                    .filter(member.method().annotations()::contains)
-                    .ifPresent(annotation -> checkBaseClasses(member, annotation, findings));
+            proxies.check(member, findings);
             JobSettings.of(graph, member).ifPresent(job -> checkDeclaration(job, findings));
 
             if (graph.isIndexed(member) && !starts.mayStart(member)) {
@@ -103,7 +93,6 @@ public final class JobStartCheck {
             }
             TypedBody body = graph.body(member);
             for (Expression.Call call : body.syntax().calls()) {
-                checkProxy(body, call, findings);
                 starts.opener(body, call)
                         .flatMap(opener -> starts.by(body, call).map(start -> inTransaction(body, call, opener, start)))
                         .ifPresent(problem -> findings.put(problem.in(file)));
@@ -113,7 +102,7 @@ public final class JobStartCheck {
 
     /** Returns the files of the jobs whose proxy a call bypasses, once its file has been checked. */
     public List<String> bypassedAt(Member caller, int start) {
-        return List.copyOf(bypassedJobs.getOrDefault(new Call(caller, start), List.of()));
+        return proxies.bypassedAt(caller, start);
     }
 
     private void checkDeclaration(JobSettings job, FileFindings findings) {
@@ -177,75 +166,6 @@ public final class JobStartCheck {
                         problem.message() + " It writes the fenced table " + name + ".",
                         problem.remedy().orElseThrow()),
                 () -> findings.put(problem.in(job.in().file())));
-    }
-
-    private void checkProxy(TypedBody body, Expression.Call call, FileFindings findings) {
-        for (Member job : FrameworkCalls.of(graph).targets(body, call)) {
-            if (jobs.isJob(job) && !continues(body, call, job)) {
-                // A library that is given the object calls the method on it.
-                Stream<Expression> objects = body.targets(call).contains(job)
-                        ? Stream.of(body.receiver(call))
-                        : Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
-                                .filter(each -> graph.module()
-                                        .withSupertypes(job.className())
-                                        .contains(body.type(each).name()));
-                objects.flatMap(each -> ProxyTracer.of(graph).withoutProxy(body.member(), each).stream())
-                        .findFirst()
-                        .ifPresent(origin -> bypassed(body.member(), call, job, origin, findings));
-            }
-        }
-    }
-
-    /** A base class in a module that is not checked gets no finding, so the job that it calls on itself does. */
-    private void checkBaseClasses(Member job, Annotation annotation, FileFindings findings) {
-        graph.callers(job).stream()
-                .filter(site -> !orm.scopes().isChecked(site.caller())
-                        && Trees.isItself(graph.body(site.caller()).receiver(site.call()))
-                        && !orm.scopes().isFenced(site.caller(), site.call()))
-                .findFirst()
-                .ifPresent(site -> {
-                    String message = PathMessages.name(site.caller()) + " bypasses the proxy of this @FencedJob, which"
-                            + " then runs without its lease";
-                    String fix = "Move the job to another bean, and call it from here.";
-                    report(job, annotation.span(), paths.tables(job).stream(), message, fix, findings);
-                });
-    }
-
-    /** A job may call the method that it overrides, or itself. It already has the lease. */
-    private boolean continues(TypedBody body, Expression.Call call, Member job) {
-        return jobs.isJob(body.member())
-                && body.member().method().name().equals(job.method().name())
-                && orm.scopes().isFenced(body.member(), call);
-    }
-
-    private void bypassed(Member member, Expression.Call call, Member job, Expression origin, FileFindings findings) {
-        bypassedJobs
-                .computeIfAbsent(new Call(member, call.span().start()), key -> new ArrayList<>())
-                .add(job.in().file().path());
-        boolean fenced = orm.scopes().isFenced(member, call);
-        String message = "This call bypasses the proxy of the @FencedJob " + PathMessages.name(job)
-                + ", which then runs without its lease";
-        String fix = fenced
-                ? "Move what both jobs do into another method, and call that."
-                : Trees.isItself(origin)
-                        ? "Move the job to another bean, and call it there."
-                        : "Inject the bean instead of creating it with new.";
-        report(member, call.span(), paths.tables(job).stream().filter(any -> !fenced), message, fix, findings);
-    }
-
-    private static void report(
-            Member member, Span at, Stream<FencedTable> tables, String message, String fix, FileFindings findings) {
-        tables.min(Comparator.comparing(table -> table.name().toString()))
-                .ifPresentOrElse(
-                        table -> findings.add(
-                                member,
-                                Rule.UnfencedWrite,
-                                at,
-                                table.name(),
-                                message + " and may write the fenced table " + table.name() + ".",
-                                fix),
-                        () -> findings.put(new Problem(Rule.UnproxiedJob, at, message + ".", fix)
-                                .in(member.in().file())));
     }
 
     private Problem unproxied(Member member, Annotation annotation) {

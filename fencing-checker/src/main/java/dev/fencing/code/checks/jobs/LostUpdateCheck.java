@@ -6,6 +6,7 @@ import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.EntityChanges.Site;
 import dev.fencing.code.entity.NonJobUpdates;
 import dev.fencing.code.entity.OrmAnalysis;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a job that changes an entity with neither a row lock nor a version, while a non-job writer may change the
@@ -51,11 +53,14 @@ final class LostUpdateCheck {
     private final NonJobUpdates writers;
     private final Paths paths;
     private final MethodWrites writes;
+    private final EntityChanges throughWriters;
+    private @Nullable Set<Member> aboveWriters;
 
     LostUpdateCheck(OrmAnalysis orm, Paths paths, MethodWrites writes) {
         this.paths = paths;
         this.writes = writes;
         this.orm = orm;
+        this.throughWriters = orm.changes().throughWriters();
         this.module = orm.graph().module();
         this.thread = new JobThreadCode(orm.graph());
         this.writers = new NonJobUpdates(orm.graph(), orm.changes());
@@ -64,9 +69,8 @@ final class LostUpdateCheck {
     /** Reports only the first change to each table, because one lock or version corrects them all. */
     void check(Member member, FileFindings findings) {
         Set<FencedTable> reported = new HashSet<>();
-        List<Site> sites = orm.changesIn(member).stream()
+        List<Site> sites = changesIn(member).stream()
                 .filter(site -> site.origin().source() == Change.Source.MANAGED)
-                .sorted(Comparator.comparingInt(site -> site.at().span().start()))
                 .toList();
         for (Site site : sites) {
             for (Entity entity : orm.changes().affected(site.origin().change())) {
@@ -80,6 +84,25 @@ final class LostUpdateCheck {
                 }
             }
         }
+    }
+
+    /** A non-job writer answers for its change of a parameter, but only the caller knows how that entity was read. */
+    private List<Site> changesIn(Member member) {
+        if (aboveWriters == null) {
+            aboveWriters = Links.of(orm.graph())
+                    .above(orm.graph()
+                            .inFilesWith("NonJobWriter")
+                            .filter(each -> orm.changesIn(each).stream()
+                                    .anyMatch(site -> site.origin().source() == Change.Source.PARAMETER)));
+        }
+        // A member's own change comes first, so that its finding stays where a baseline knows it.
+        Comparator<Site> inOrder =
+                Comparator.comparingInt(site -> site.at().span().start());
+        List<Site> passed = aboveWriters.contains(member) ? throughWriters.in(member) : List.of();
+        return Stream.concat(
+                        orm.changesIn(member).stream().sorted(inOrder),
+                        passed.stream().sorted(inOrder))
+                .toList();
     }
 
     /** Returns a non-job writer or a request whose edit a change can undo. */

@@ -54,13 +54,17 @@ final class Aspects {
     private final List<Advice> interfering = new ArrayList<>();
     private final List<SourceFile> files;
 
-    Aspects(CallGraph graph) {
+    private Aspects(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
         this.files = module.files().stream()
                 .filter(file -> SpringTransactions.ASPECTS.stream().anyMatch(word -> SourceText.contains(file, word)))
                 .toList();
         files.stream().flatMap(file -> graph.members(file).stream()).forEach(this::read);
+    }
+
+    static Aspects of(CallGraph graph) {
+        return graph.module().shared(Aspects.class, "", () -> new Aspects(graph));
     }
 
     boolean exist() {
@@ -79,42 +83,38 @@ final class Aspects {
                 .toList();
     }
 
-    /** Whether some advice may run code before a method, whether or not it interferes. */
-    static boolean mayPrecede(CallGraph graph, Member advice, Pointcuts method) {
+    /** Whether some advice may apply to a method, whether or not it interferes. */
+    boolean maySelect(Member advice, Pointcuts method) {
+        List<String> texts = pointcutsOf(advice);
+        return texts.isEmpty()
+                || texts.stream()
+                        .anyMatch(text -> method.maySelect(new Pointcuts.Definition(text, new Scope(graph, advice))));
+    }
+
+    /** Returns none if they are not known. */
+    private List<String> pointcutsOf(Member advice) {
+        if (isInterceptor(advice.method())) {
+            List<List<String>> uses = graph.calling(advice.in().type().name())
+                    .map(this::pointcutsIn)
+                    .toList();
+            return uses.contains(List.of())
+                    ? List.of()
+                    : uses.stream().flatMap(List::stream).toList();
+        }
         return advice.method().annotations().stream()
-                .filter(each -> SpringTransactions.advisesBefore(Names.simple(each.type())))
-                .map(each -> graph.module().strings(each, "value", advice.in()))
-                .anyMatch(texts -> texts.isEmpty()
-                        || texts.stream()
-                                .anyMatch(text ->
-                                        method.maySelect(new Pointcuts.Definition(text, new Scope(graph, advice)))));
+                .filter(each -> SpringTransactions.advises(Names.simple(each.type())))
+                .flatMap(each -> Stream.of("value", "pointcut")
+                        .flatMap(element -> module.strings(each, element, advice.in()).stream()))
+                .toList();
     }
 
     private void read(Member member) {
         BodySyntax syntax = graph.body(member).syntax();
         Method method = member.method();
-        for (Annotation annotation : method.annotations()) {
-            boolean replacesException = annotation.is("AfterThrowing")
-                    && syntax.nodes(Statement.Throw.class).findAny().isPresent();
-            if (annotation.is("Around") || replacesException) {
-                add(
-                        member,
-                        method,
-                        Stream.of("value", "pointcut")
-                                .flatMap(each -> module.strings(annotation, each, member.in()).stream())
-                                .toList());
-            }
-        }
-        if (isInterceptor(method)) {
-            List<List<String>> uses = graph.calling(member.in().type().name())
-                    .map(this::pointcutsIn)
-                    .toList();
-            add(
-                    member,
-                    method,
-                    uses.contains(List.of())
-                            ? List.of()
-                            : uses.stream().flatMap(List::stream).toList());
+        boolean replacesException = Trees.hasAnnotation(method.annotations(), "AfterThrowing")
+                && syntax.nodes(Statement.Throw.class).findAny().isPresent();
+        if (Trees.hasAnnotation(method.annotations(), "Around") || replacesException || isInterceptor(method)) {
+            add(member, method, pointcutsOf(member));
         }
         syntax.nodes(Expression.New.class)
                 .flatMap(each -> each.body().stream())
@@ -129,7 +129,7 @@ final class Aspects {
                 .forEach(lambda -> add(member, lambda, pointcutsIn(member)));
     }
 
-    private static boolean isInterceptor(Method method) {
+    static boolean isInterceptor(Method method) {
         boolean takesInvocation = method.parameters().size() == 1
                 && Names.simple(method.parameters().get(0).type()).equals("MethodInvocation");
         return takesInvocation

@@ -92,12 +92,12 @@ final class ProxyReader {
                 boundary.rules(), isJdbiTransaction, isAsynchronous, isInterceptedOutside, isInterceptedInside, doubt);
     }
 
-    boolean mayFollow(Member advice) {
-        return Aspects.mayPrecede(
-                graph,
-                advice,
-                new Pointcuts(new AdvisedMethods(graph)
-                        .of(method, classes, simpleNames().toList())));
+    boolean mayHave(Member advice) {
+        return Aspects.of(graph)
+                .maySelect(
+                        advice,
+                        new Pointcuts(new AdvisedMethods(graph)
+                                .of(method, classes, simpleNames().toList())));
     }
 
     private Boundary boundary() {

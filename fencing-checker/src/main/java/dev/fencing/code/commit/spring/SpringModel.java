@@ -5,7 +5,9 @@ import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Passage;
 import dev.fencing.code.execution.ProxyTracer;
+import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,14 +34,28 @@ public final class SpringModel {
     }
 
     public ProxyAdvice advice(Member method) {
-        Aspects aspects = graph.module().shared(Aspects.class, "", () -> new Aspects(graph));
+        Aspects aspects = Aspects.of(graph);
         return advice.computeIfAbsent(method, key -> new ProxyReader(graph, method).read(aspects));
     }
 
     /** Whether a method of an aspect may run before another method. */
     public boolean mayPrecede(Member advice, Member method) {
         return (sql.declared().isDeclaration(method) || Components.of(graph).mayIntercept(method))
-                && new ProxyReader(graph, method).mayFollow(advice);
+                && Names.hasAnnotation(advice.method().annotations(), SpringTransactions::advisesBefore)
+                && new ProxyReader(graph, method).mayHave(advice);
+    }
+
+    /** Whether a method is that of an aspect or an interceptor. */
+    public static boolean isAdvice(Member method) {
+        return Names.hasAnnotation(method.method().annotations(), SpringTransactions::advises)
+                || Aspects.isInterceptor(method.method());
+    }
+
+    /** Whether such a method may run before, after or around another one. */
+    public static boolean mayAdvise(CallGraph graph, Member advice, Member method) {
+        return (!method.hasBody() || Components.of(graph).mayIntercept(method))
+                && graph.module().runTogether(advice.in(), method.in())
+                && new ProxyReader(graph, method).mayHave(advice);
     }
 
     /** Whether a call passes a proxy that matters. */

@@ -1,0 +1,192 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.carriers.CallOperand;
+import dev.fencing.code.execution.BareObjects;
+import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.ProxyTracer;
+import dev.fencing.code.execution.SecondCallers;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Frameworks;
+import dev.fencing.code.library.Match;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the calls that run one job on {@linkplain BareObjects an object without its proxy}. An object that merely
+ * escapes has none.
+ */
+final class BareCalls {
+
+    /**
+     * A call that runs the job on the object from {@code origin}.
+     *
+     * @param isCertain false if the object's class, or what a library does with it, is a guess
+     */
+    record Found(Member job, Mention origin, Mention call, boolean isCertain) {}
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final BareObjects objects;
+    private final Member job;
+
+    BareCalls(CallGraph graph, Member job) {
+        this.graph = graph;
+        this.module = graph.module();
+        this.objects = new BareObjects(graph);
+        this.job = job;
+    }
+
+    /**
+     * Returns the origin of a bare object that a call names itself, as in {@code this.run()} or {@code execute(new
+     * Job())}.
+     */
+    Optional<Expression> direct(TypedBody body, Expression.Call call) {
+        ProxyTracer proxies = ProxyTracer.of(graph);
+        Expression receiver = body.receiver(call);
+        if (body.targets(call).contains(job)) {
+            return proxies.withoutProxy(body.member(), receiver);
+        }
+        for (Expression operand :
+                Stream.concat(Stream.of(receiver), call.arguments().stream()).toList()) {
+            Optional<Expression> origin = hasJobsType(new Mention(body.member(), operand))
+                    ? proxies.withoutProxy(body.member(), operand)
+                    : Optional.empty();
+            if (origin.isPresent() && isRun(new Mention(body.member(), operand))) {
+                return origin;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the calls to which a registry, a field or a helper brings a bare object. */
+    List<Found> carried() {
+        List<Found> found = new ArrayList<>();
+        objects.origins(job.className()).forEach(origin -> follow(origin, true, found));
+        objects.reflected(job.className())
+                .filter(this::isCastToJobsType)
+                .forEach(origin -> follow(origin, false, found));
+        return found;
+    }
+
+    private void follow(Mention origin, boolean isOfJob, List<Found> found) {
+        Optional<List<CallOperand>> calls = objects.calls(origin, job.className());
+        if (calls.isEmpty()) {
+            found.add(new Found(job, origin, origin, false));
+            return;
+        } else if (calls.get().stream().anyMatch(this::isHandedOverDirectly)) {
+            // That call has the finding, and a baseline knows it there.
+            return;
+        }
+        for (CallOperand each : calls.get()) {
+            Match runs = runsJob(each);
+            boolean isOnThis = each.isReceiver()
+                    && Trees.isItself(graph.body(each.member()).receiver(each.call()));
+            if (runs != Match.NEVER && !isOnThis) {
+                found.add(new Found(
+                        job, origin, new Mention(each.member(), each.call()), isOfJob && runs == Match.ALWAYS));
+            }
+        }
+    }
+
+    private boolean isHandedOverDirectly(CallOperand operand) {
+        TypedBody body = graph.body(operand.member());
+        return body.targets(operand.call()).isEmpty()
+                && FrameworkCalls.of(graph).targets(body, operand.call()).contains(job)
+                && direct(body, operand.call()).isPresent();
+    }
+
+    private boolean isRun(Mention object) {
+        return objects.calls(object, job.className())
+                .map(calls -> calls.stream().anyMatch(each -> runsJob(each) != Match.NEVER))
+                .orElse(true);
+    }
+
+    private Match runsJob(CallOperand operand) {
+        TypedBody body = graph.body(operand.member());
+        Expression.Call call = operand.call();
+        if (new HandOffs(graph).startsTask(operand) && isTask()) {
+            return Match.ALWAYS;
+        } else if (!operand.isReceiver()) {
+            return mayRunInLibrary(body, call, operand.position()) ? Match.MAYBE : Match.NEVER;
+        } else if (!call.name().equals(job.method().name())
+                || ProxyTracer.of(graph).isOnInjectedBean(body.member(), call)) {
+            return Match.NEVER;
+        } else if (body.reached(call).contains(job)) {
+            return Match.ALWAYS;
+        }
+        return body.type(body.receiver(call)).isKnown() ? Match.NEVER : Match.MAYBE;
+    }
+
+    /** A library finds the job through an interface that it asks for, or by reflection. */
+    private boolean mayRunInLibrary(TypedBody body, Expression.Call call, int position) {
+        String owner = body.owner(call);
+        boolean isGenerated = body.field(call).isPresent()
+                || (module.type(owner).isPresent() && call.name().equals(BodySyntax.CONSTRUCTOR));
+        if (!body.targets(call).isEmpty()
+                || isGenerated
+                || body.operands(call, position, false).stream()
+                        .allMatch(each -> objects.isOnlyDescribed(body, each))) {
+            return false;
+        } else if (findsByReflection(body, call)) {
+            return true;
+        } else if (graph.withOverridden(job).noneMatch(new SecondCallers(graph)::overridesLibrary)) {
+            return false;
+        }
+        List<Callee> callees = body.types().callees().candidates(call, owner, call.name());
+        if (callees.isEmpty()) {
+            return !Containers.onlyHoldsOrPrints(owner, call.name());
+        }
+        return callees.stream()
+                .flatMap(callee -> callee.parameterTypes().stream())
+                .map(type -> type.replace("[]", ""))
+                .anyMatch(this::isSupertype);
+    }
+
+    /** The library is given a method's name, or the job has one of its annotations, as with an event bus. */
+    private boolean findsByReflection(TypedBody body, Expression.Call call) {
+        String owner = body.owner(call);
+
+        return Frameworks.invokesByReflection(owner, call.name())
+                || job.method().annotations().stream()
+                        .anyMatch(each -> owner.contains(".")
+                                && Names.parent(module.qualified(each.type(), job.in()))
+                                        .equals(Names.parent(owner)));
+    }
+
+    private boolean isTask() {
+        return job.method().parameters().isEmpty()
+                && module.hasSupertype(
+                        job.className(),
+                        type -> BackgroundWork.isTask(
+                                        Names.simple(type), job.method().name())
+                                || BackgroundWork.isJobMethod(
+                                        Names.simple(type), job.method().name()));
+    }
+
+    private boolean hasJobsType(Mention value) {
+        return module.isSubtype(
+                job.className(), graph.body(value.member()).type(value.at()).name());
+    }
+
+    private boolean isCastToJobsType(Mention value) {
+        return isSupertype(graph.body(value.member()).type(value.at()).name());
+    }
+
+    private boolean isSupertype(String type) {
+        return !type.equals(Names.OBJECT) && module.isSubtype(job.className(), type);
+    }
+}

@@ -1,0 +1,178 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.FencedJobMethods;
+import dev.fencing.code.execution.JobStarts;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.FencedTable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reports a {@code @FencedJob} that runs on an object without its proxy, and so takes no lease. */
+final class BypassedProxyCheck {
+
+    private record Call(Member caller, int start) {}
+
+    private final OrmAnalysis orm;
+    private final Paths paths;
+    private final CallGraph graph;
+    private final FencedJobMethods jobs;
+    private final JobStarts starts;
+    private final Map<Call, List<String>> bypassedJobs = new HashMap<>();
+    private @Nullable Map<Member, List<BareCalls.Found>> carried;
+
+    BypassedProxyCheck(OrmAnalysis orm, Paths paths, JobStarts starts) {
+        this.orm = orm;
+        this.paths = paths;
+        this.graph = orm.graph();
+        this.jobs = new FencedJobMethods(graph);
+        this.starts = starts;
+    }
+
+    void check(Member member, FileFindings findings) {
+        jobs.annotation(member).filter(member.method().annotations()::contains).ifPresent(annotation -> {
+            checkBaseClasses(member, annotation, findings);
+            checkQuartz(member, annotation, findings);
+        });
+        if (!graph.isIndexed(member) || starts.mayStart(member)) {
+            TypedBody body = graph.body(member);
+            body.syntax().calls().forEach(call -> checkDirect(body, call, findings));
+        }
+        carried().getOrDefault(member, List.of()).forEach(found -> checkCarried(found, findings));
+    }
+
+    List<String> bypassedAt(Member caller, int start) {
+        return List.copyOf(bypassedJobs.getOrDefault(new Call(caller, start), List.of()));
+    }
+
+    private void checkDirect(TypedBody body, Expression.Call call, FileFindings findings) {
+        for (Member job : FrameworkCalls.of(graph).targets(body, call)) {
+            if (jobs.isJob(job) && !continues(body.member(), call, job)) {
+                new BareCalls(graph, job)
+                        .direct(body, call)
+                        .ifPresent(origin -> bypassed(body.member(), call, job, origin, findings));
+            }
+        }
+    }
+
+    /** Returns the calls by their members. A finding names only the first job and origin, so their order is fixed. */
+    private Map<Member, List<BareCalls.Found>> carried() {
+        if (carried == null) {
+            carried = graph.members()
+                    .filter(each -> each.hasBody() && jobs.isJob(each))
+                    .flatMap(job -> new BareCalls(graph, job).carried().stream())
+                    .sorted(Comparator.comparing((BareCalls.Found each) -> !each.isCertain())
+                            .thenComparing(each -> each.job().className())
+                            .thenComparing(each -> each.origin().member().className()))
+                    .collect(Collectors.groupingBy(each -> each.call().member()));
+        }
+        return carried;
+    }
+
+    private void checkCarried(BareCalls.Found found, FileFindings findings) {
+        Member member = found.call().member();
+        Expression call = found.call().at();
+        Member job = found.job();
+        if (continues(member, call, job) || !graph.module().runTogether(member.in(), job.in())) {
+            return;
+        }
+        boolean isError = found.isCertain() && !orm.scopes().isFenced(member, call);
+        String origin = PathMessages.name(found.origin().member());
+        String message =
+                "This call " + (found.isCertain() ? "runs" : "may run") + " the @FencedJob " + PathMessages.name(job)
+                        + " on an object from " + origin + ", which has no proxy. The job then runs without its lease";
+        String fix = Trees.isThis(found.origin().at())
+                ? "Do not pass this in " + origin + ". Let Spring inject the bean into the code that runs it."
+                : "Make " + job.in().type().name() + " a bean, and inject it instead of creating it in " + origin + ".";
+        List<String> known =
+                bypassedJobs.computeIfAbsent(new Call(member, call.span().start()), key -> new ArrayList<>());
+        if (!known.contains(job.in().file().path())) {
+            known.add(job.in().file().path());
+            report(member, call.span(), isError ? paths.tables(job) : Set.of(), message, fix, findings);
+        }
+    }
+
+    private void checkQuartz(Member job, Annotation annotation, FileFindings findings) {
+        new QuartzFactories(graph, job)
+                .withoutProxy()
+                .ifPresent(found -> report(
+                        job,
+                        annotation.span(),
+                        found.isCertain() ? paths.tables(job) : Set.of(),
+                        "The Quartz scheduler of " + PathMessages.name(found.setUp())
+                                + " creates its jobs without a proxy. There, this @FencedJob runs without its lease",
+                        "Give the SchedulerFactoryBean Spring's own factory, with setJobFactory(new SpringBeanJobFactory()). Or move the @FencedJob to another bean, and call it from here.",
+                        findings));
+    }
+
+    /** A base class in a module that is not checked gets no finding, so the job that it calls on itself does. */
+    private void checkBaseClasses(Member job, Annotation annotation, FileFindings findings) {
+        graph.callers(job).stream()
+                .filter(site -> !orm.scopes().isChecked(site.caller())
+                        && Trees.isItself(graph.body(site.caller()).receiver(site.call()))
+                        && !orm.scopes().isFenced(site.caller(), site.call()))
+                .findFirst()
+                .ifPresent(site -> {
+                    String message = PathMessages.name(site.caller()) + " bypasses the proxy of this @FencedJob, which"
+                            + " then runs without its lease";
+                    String fix = "Move the job to another bean, and call it from here.";
+                    report(job, annotation.span(), paths.tables(job), message, fix, findings);
+                });
+    }
+
+    /** A job may call the method that it overrides, or itself. It already has the lease. */
+    private boolean continues(Member caller, Expression call, Member job) {
+        return jobs.isJob(caller)
+                && caller.method().name().equals(job.method().name())
+                && orm.scopes().isFenced(caller, call);
+    }
+
+    private void bypassed(Member member, Expression.Call call, Member job, Expression origin, FileFindings findings) {
+        bypassedJobs
+                .computeIfAbsent(new Call(member, call.span().start()), key -> new ArrayList<>())
+                .add(job.in().file().path());
+        boolean fenced = orm.scopes().isFenced(member, call);
+        String message = "This call bypasses the proxy of the @FencedJob " + PathMessages.name(job)
+                + ", which then runs without its lease";
+        String fix = fenced
+                ? "Move what both jobs do into another method, and call that."
+                : Trees.isItself(origin)
+                        ? "Move the job to another bean, and call it there."
+                        : "Inject the bean instead of creating it with new.";
+        report(member, call.span(), fenced ? Set.of() : paths.tables(job), message, fix, findings);
+    }
+
+    private static void report(
+            Member member, Span at, Set<FencedTable> tables, String message, String fix, FileFindings findings) {
+        tables.stream()
+                .min(Comparator.comparing(table -> table.name().toString()))
+                .ifPresentOrElse(
+                        table -> findings.add(
+                                member,
+                                Rule.UnfencedWrite,
+                                at,
+                                table.name(),
+                                message + " and may write the fenced table " + table.name() + ".",
+                                fix),
+                        () -> findings.put(new Problem(Rule.UnproxiedJob, at, message + ".", fix)
+                                .in(member.in().file())));
+    }
+}

@@ -1,0 +1,289 @@
+package dev.fencing.code.checks.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.execution.FencedJobMethods;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.Match;
+import dev.fencing.code.paths.DynamicPools;
+import dev.fencing.code.paths.PathStep;
+import dev.fencing.code.paths.PathWrite;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.SessionFactories;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the code that may send a job's write to another database than that of its lease, where nothing fences it.
+ * That is a routing key, a {@code @DS} or the factory of a mapper. Each gets one finding, however many jobs and writes
+ * it concerns.
+ *
+ * <p>A pool that the write's own object is known to have needs no search from the job: see {@link PoolTracer}.
+ */
+public final class OtherDatabaseCheck {
+
+    /** {@code member} is the method for which the choice was made, whose allowances apply. */
+    private record Cause(Member member, String file, Span at, String subject, boolean isCertain) {}
+
+    /**
+     * A step on the way down from a job.
+     *
+     * @param home the names of the lease's pool
+     * @param inTransaction whether a transaction may already have its connection, so that a new key has no effect
+     */
+    private record Visit(PathStep step, Optional<Cause> cause, Set<String> home, boolean inTransaction) {
+        Key key() {
+            return new Key(step.key(), cause, home, inTransaction);
+        }
+    }
+
+    private record Key(PathStep.Key step, Optional<Cause> cause, Set<String> home, boolean inTransaction) {}
+
+    private record Found(Cause cause, Member job, PathStep write) {
+        Rule rule() {
+            return cause.isCertain() ? Rule.UnfencedWrite : Rule.UnverifiableDatabase;
+        }
+    }
+
+    private record Selection(Known in, Annotation annotation) {}
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Paths paths;
+    private @Nullable List<Found> found;
+
+    public OtherDatabaseCheck(OrmAnalysis orm, Paths paths) {
+        this.graph = orm.graph();
+        this.module = graph.module();
+        this.paths = paths;
+    }
+
+    public void check(SourceFile file, FileFindings findings) {
+        if (found == null) {
+            found = search();
+        }
+        for (Found each : found) {
+            Cause cause = each.cause();
+            TableName table = each.write().reach().table().name();
+            if (cause.file().equals(file.path())) {
+                findings.add(
+                        cause.member(),
+                        each.rule(),
+                        cause.at(),
+                        table,
+                        cause.subject() + (cause.isCertain() ? " sends" : " may send") + " a write of the fenced table "
+                                + table + " to another pool than that of the lease of " + PathMessages.name(each.job())
+                                + ". A lease fences only its own database.",
+                        "Use the epoch predicate for " + table
+                                + ". Or give its database a lease table, and choose that database before you call the job.");
+            }
+            each.write()
+                    .own()
+                    .flatMap(PathWrite::site)
+                    .filter(site -> site.path().equals(file.path()))
+                    .ifPresent(site -> findings.add(unfenced(site, each, findings)));
+        }
+    }
+
+    /** The report must not count such a write as fenced. */
+    private static WriteSite unfenced(WriteSite site, Found found, FileFindings findings) {
+        return findings.allowances(found.cause().member()).stream()
+                .filter(each -> each.covers(found.write().reach().table().name()))
+                .findFirst()
+                .map(each -> site.allowed(each.reason()))
+                .orElseGet(() -> new WriteSite(
+                                site.table(),
+                                site.kind(),
+                                site.path(),
+                                site.start(),
+                                WriteSite.Status.VIOLATING,
+                                found.rule().id())
+                        .passing(true));
+    }
+
+    private List<Found> search() {
+        List<PathStep> jobs = paths.allSteps()
+                .filter(step -> needsLease(step.reach()) && paths.start(step).equals(Optional.of(Start.JOB)))
+                .toList();
+        List<Found> all = new ArrayList<>();
+        if (jobs.isEmpty()) {
+            return all;
+        }
+        RoutingKeys keys = new RoutingKeys(graph);
+        Set<Key> seen = new HashSet<>();
+        for (PathStep first : jobs) {
+            Member job = first.member();
+            Deque<Visit> pending = new ArrayDeque<>(List.of(new Visit(
+                    first, Optional.empty(), home(job), !new FencedJobMethods(graph).keepsTransactions(job))));
+            while (!pending.isEmpty()) {
+                Visit next = pending.pop();
+                if (!seen.add(next.key())) {
+                    continue;
+                }
+                PathStep step = next.step();
+                boolean inTransaction = next.inTransaction()
+                        || new DeclaredTransactions(graph).of(step.member()).isPresent();
+                Optional<Cause> cause = ofFactory(step).or(() -> chosenAt(next, inTransaction, keys));
+                if (step.next() instanceof PathStep.Call call) {
+                    paths.continuing(call)
+                            .forEach(each -> pending.add(new Visit(each, cause, next.home(), inTransaction)));
+                } else {
+                    cause.map(each -> isInView(each)
+                                    ? each
+                                    : new Cause(
+                                            job,
+                                            job.in().file().path(),
+                                            first.at().span(),
+                                            "This call",
+                                            false))
+                            .ifPresent(each -> all.add(new Found(each, job, step)));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static boolean needsLease(Reach reach) {
+        return reach.onJobConnection()
+                && reach.cover() != Reach.Cover.BACKGROUND
+                && reach.check() != Reach.Check.PROVED;
+    }
+
+    private boolean isInView(Cause cause) {
+        return module.files().stream().anyMatch(file -> file.path().equals(cause.file()));
+    }
+
+    /** The annotation of the job itself takes effect before the lease is taken. */
+    private Set<String> home(Member job) {
+        Set<String> primary = DynamicPools.of(module).primary();
+        return selection(job.className(), Optional.of(job))
+                .map(each -> Set.of(name(each)))
+                .orElse(primary.isEmpty() ? Set.of(DataSources.DYNAMIC_PRIMARY) : primary);
+    }
+
+    /**
+     * The choice that is nearest to the write decides: that of the callee's proxy, then one in this member, then the
+     * callers'.
+     */
+    private Optional<Cause> chosenAt(Visit visit, boolean inTransaction, RoutingKeys keys) {
+        PathStep step = visit.step();
+        TypedBody body = graph.body(step.member());
+        Optional<Member> callee =
+                step.next() instanceof PathStep.Call call ? Optional.of(call.callee()) : Optional.empty();
+        List<RoutingKeys.Change> changes = List.of();
+        if (step.at() instanceof Expression.Call call && !Trees.isItself(body.receiver(call))) {
+            Optional<Selection> selected = selection(body.owner(call), callee);
+            if (selected.isPresent()) {
+                return ofSelection(selected.get(), callee.orElse(step.member()), visit.home(), inTransaction);
+            }
+            changes = callee.stream().flatMap(keys::byAdviceOn).toList();
+        }
+        if (changes.isEmpty()) {
+            changes = keys.at(step.member(), step.at()).stream().toList();
+        }
+        if (changes.isEmpty()) {
+            return visit.cause();
+        }
+        return changes.stream()
+                .filter(each -> !keys.isDefault(each, visit.home()))
+                .map(RoutingKeys.Change::call)
+                .map(call -> new Cause(
+                        call.member(),
+                        call.member().in().file().path(),
+                        call.at().span(),
+                        "This routing key",
+                        false))
+                .findFirst();
+    }
+
+    private Optional<Cause> ofSelection(Selection selection, Member member, Set<String> home, boolean inTransaction) {
+        String name = name(selection);
+        if (home.equals(Set.of(name))) {
+            return Optional.empty();
+        }
+        // An expression may give any name, and the group "main" has the pool "main_1".
+        boolean isCertain = !inTransaction
+                && !DynamicPools.of(module).primary().isEmpty()
+                && Stream.concat(home.stream(), Stream.of(name)).allMatch(each -> each.matches("[\\w.-]+"))
+                && home.stream().noneMatch(each -> (name + "_").startsWith(each + "_") || each.startsWith(name + "_"));
+        return Optional.of(new Cause(
+                member, selection.in().file().path(), selection.annotation().span(), "This annotation", isCertain));
+    }
+
+    /**
+     * Returns the nearest {@code @DS}. That of a class also applies to the methods that it inherits, even from a
+     * library.
+     */
+    private Optional<Selection> selection(String receiver, Optional<Member> callee) {
+        Stream<Selection> onMethods = callee.stream()
+                .flatMap(graph::withOverridden)
+                .flatMap(each ->
+                        each.method().annotations().stream().map(annotation -> new Selection(each.in(), annotation)));
+        Stream<String> classes =
+                callee.map(each -> Stream.of(each.className(), receiver)).orElseGet(() -> graph.withSubtypes(receiver));
+        Stream<Selection> onClasses = classes.flatMap(graph::applicationTypes)
+                .flatMap(in -> in.type().annotations().stream().map(annotation -> new Selection(in, annotation)));
+        return Stream.concat(onMethods, onClasses)
+                .filter(each -> dynamic(each).isPresent())
+                .findFirst();
+    }
+
+    private String name(Selection selection) {
+        Selection own = dynamic(selection).orElseThrow();
+        return module.string(own.annotation(), "value", own.in());
+    }
+
+    /** Returns the {@code @DS} that an annotation is, or is composed of. */
+    private Optional<Selection> dynamic(Selection written) {
+        Stream<Selection> parts = module
+                .signature(module.qualified(written.annotation().type(), written.in()))
+                .stream()
+                .flatMap(in -> in.type().annotations().stream().map(each -> new Selection(in, each)));
+        return Stream.concat(Stream.of(written), parts)
+                .filter(each -> each.annotation().is(Names.simple(DataSources.DYNAMIC_ANNOTATION))
+                        && module.names(each.in().file())
+                                .possible(module.qualified(each.annotation().type(), each.in()))
+                                .anyMatch(DataSources.DYNAMIC_ANNOTATION::equals))
+                .findFirst();
+    }
+
+    private Optional<Cause> ofFactory(PathStep step) {
+        if (!(step.at() instanceof Expression.Call call)) {
+            return Optional.empty();
+        }
+        return SessionFactories.of(graph).of(graph.body(step.member()).owner(call)).stream()
+                .filter(each -> each.isOnOtherPool() != Match.NEVER)
+                .map(each -> new Cause(
+                        Member.initializers(each.in()),
+                        each.in().file().path(),
+                        each.at(),
+                        "The factory " + each.name(),
+                        false))
+                .findFirst();
+    }
+}

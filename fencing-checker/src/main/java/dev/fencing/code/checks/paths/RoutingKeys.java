@@ -1,0 +1,245 @@
+package dev.fencing.code.checks.paths;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.spring.SpringModel;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the calls that change the thread-local key by which a routing {@code DataSource} chooses its pool.
+ *
+ * <pre>{@code
+ * Tenants.use(tenant);   // the lease was taken before, in the default database
+ * try { stock.set(count); } finally { Tenants.clear(); }
+ * }</pre>
+ *
+ * <p>Calls count in the order of the text, whatever their conditions. So the result is only good for a warning.
+ */
+final class RoutingKeys {
+
+    /** A call that sets the key to {@code key}, or else clears or restores it. */
+    record Change(Mention call, Optional<Mention> key) {}
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Map<Member, Set<Span>> direct = new HashMap<>();
+    private final Set<Member> changing;
+    private final Set<String> defaultKeys = new HashSet<>();
+    private final Map<Member, List<Change>> changes = new HashMap<>();
+
+    RoutingKeys(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+        Stream<Mention> holders = module.mentions()
+                .find(DataSources.DYNAMIC_KEY)
+                .filter(use -> graph.body(use.member())
+                        .types()
+                        .named(use.at())
+                        .flatMap(module::type)
+                        .isEmpty());
+        Stream.concat(keyFields().flatMap(new Usages(module)::aliases), holders)
+                .forEach(use -> graph.body(use.member())
+                        .syntax()
+                        .withUses(use.at())
+                        .flatMap(each -> graph.body(use.member()).syntax().calledOn(each).stream())
+                        .map(graph.body(use.member()).syntax()::lastOfChain)
+                        .filter(call -> Containers.mutates(call.name()))
+                        .forEach(call -> direct.computeIfAbsent(use.member(), key -> new HashSet<>())
+                                .add(call.span())));
+        this.changing = Links.of(graph).above(direct.keySet().stream());
+        graph.calling(DataSources.SET_DEFAULT_TARGET).forEach(this::addDefaultKeys);
+    }
+
+    /** Returns the change that is in force at some code, if its own member makes one. */
+    Optional<Change> at(Member member, Expression code) {
+        TypedBody body = graph.body(member);
+        List<Change> earlier = new ArrayList<>(in(member).stream()
+                .filter(each -> each.call().at().span().end() <= code.span().start())
+                .toList());
+        // Tenants.runAs(tenant, () -> stock.set(count))
+        body.syntax()
+                .enclosingClosures(code)
+                .flatMap(body.syntax()::withUses)
+                .flatMap(closure -> body.syntax().consumer(closure).stream())
+                .forEach(call -> body.targets(call).stream()
+                        .flatMap(helper -> settings(helper).limit(1))
+                        .forEach(each -> earlier.add(seenFrom(member, call, each))));
+        return earlier.stream()
+                .max(Comparator.comparingInt(each -> each.call().at().span().start()));
+    }
+
+    /** Returns the changes with which advice around a method may choose another pool for a write. */
+    Stream<Change> byAdviceOn(Member method) {
+        return changing.stream()
+                .filter(advice -> SpringModel.isAdvice(advice)
+                        && !routesReads(advice)
+                        && SpringModel.mayAdvise(graph, advice, method))
+                .sorted(Comparator.comparing(Member::className)
+                        .thenComparing(each -> each.method().span().start()))
+                .flatMap(this::settings)
+                .map(each -> constant(each.key().orElseThrow()).isPresent()
+                        ? each
+                        : new Change(each.call(), defaultKeyOn(method).or(each::key)));
+    }
+
+    /** Whether a change leads back to the pool of the lease. */
+    boolean isDefault(Change change, Set<String> primary) {
+        return change.key().isEmpty()
+                || constant(change.key().get())
+                        .filter(key -> defaultKeys.contains(key) || primary.contains(key))
+                        .isPresent();
+    }
+
+    /** Advice takes a computed key from an annotation, such as {@code @Pool(MAIN)}. */
+    private Optional<Mention> defaultKeyOn(Member method) {
+        Set<String> seen = new HashSet<>();
+        return graph.annotations(method).stream()
+                .filter(each ->
+                        seen.add(each.type()) && graph.isApplication(module.qualified(each.type(), method.in())))
+                .flatMap(each -> each.values().values().stream())
+                .map(value -> new Mention(method, value))
+                .filter(value -> constant(value).filter(defaultKeys::contains).isPresent())
+                .findFirst();
+    }
+
+    private boolean routesReads(Member advice) {
+        return graph.body(advice).syntax().calls().stream().anyMatch(call -> DataSources.asksForReadOnly(call.name()));
+    }
+
+    private Stream<Change> settings(Member member) {
+        return in(member).stream().filter(each -> each.key().isPresent());
+    }
+
+    /** Returns the changes that a member makes, itself or through a callee that leaves the key changed. */
+    private List<Change> in(Member member) {
+        if (!changing.contains(member) || changes.containsKey(member)) {
+            return changes.getOrDefault(member, List.of());
+        }
+        // This entry ends a recursion.
+        changes.put(member, List.of());
+        TypedBody body = graph.body(member);
+        List<Change> found = new ArrayList<>();
+        for (Expression.Call call : body.syntax().calls()) {
+            if (direct.getOrDefault(member, Set.of()).contains(call.span())) {
+                found.add(change(
+                        member, call, call.arguments().stream().findFirst().map(key -> new Mention(member, key))));
+            }
+            for (Member callee : body.targets(call)) {
+                lasting(callee).ifPresent(each -> found.add(seenFrom(member, call, each)));
+            }
+        }
+        changes.put(member, found);
+        return found;
+    }
+
+    /** A method that sets a key and clears it again changes nothing for its caller. */
+    private Optional<Change> lasting(Member callee) {
+        return in(callee).stream()
+                .reduce((earlier, later) -> later)
+                .filter(last ->
+                        last.key().isPresent() || settings(callee).findAny().isEmpty());
+    }
+
+    private Change seenFrom(Member caller, Expression.Call call, Change inCallee) {
+        int position = inCallee.key().map(graph::parameter).orElse(-1);
+        boolean isPassed = position >= 0 && position < call.arguments().size();
+        return change(
+                caller,
+                call,
+                isPassed ? Optional.of(new Mention(caller, call.arguments().get(position))) : inCallee.key());
+    }
+
+    /** A {@code finally} block puts the earlier key back. */
+    private Change change(Member member, Expression.Call call, Optional<Mention> key) {
+        boolean restores = graph.body(member)
+                .syntax()
+                .nodes(Statement.Try.class)
+                .flatMap(each -> each.last().stream())
+                .anyMatch(block -> block.span().contains(call.span()));
+        return new Change(
+                new Mention(member, call), key.filter(each -> !restores && !Trees.isLiteral(each.at(), "null")));
+    }
+
+    private Stream<KnownField> keyFields() {
+        List<Member> routers = DataSources.ROUTING_METHODS.stream()
+                .flatMap(graph::inFilesWith)
+                .filter(each -> graph.body(each)
+                        .syntax()
+                        .nodes(Method.class)
+                        .anyMatch(method -> DataSources.ROUTING_METHODS.contains(method.name())))
+                .toList();
+        return Worklist.closure(
+                        routers, each -> Links.of(graph).from(each).stream().map(Links.Link::callee))
+                .stream()
+                .map(graph::body)
+                .flatMap(body -> body.syntax().expressions().stream().flatMap(each -> body.field(each).stream()))
+                .filter(known -> known.field().type().endsWith("ThreadLocal"));
+    }
+
+    /** Adds each key that stands before the default pool in a call, as in {@code targets.put(MAIN, main)}. */
+    private void addDefaultKeys(Member setUp) {
+        List<Mention> pools = graph.body(setUp).syntax().calls().stream()
+                .filter(call -> call.name().equals(DataSources.SET_DEFAULT_TARGET))
+                .flatMap(call -> call.arguments().stream())
+                .map(pool -> new Mention(setUp, pool))
+                .toList();
+        for (Mention pool : Worklist.closure(
+                pools,
+                each -> graph.parameter(each) < 0
+                        ? Stream.empty()
+                        : graph.arguments(each.member(), graph.parameter(each)))) {
+            SourceFile file = pool.member().in().file();
+            for (Expression.Call call : graph.body(pool.member()).syntax().calls()) {
+                List<Expression> arguments = call.arguments();
+                for (int i = 1; i < arguments.size(); i++) {
+                    if (file.written(arguments.get(i).span())
+                            .equals(file.written(pool.at().span()))) {
+                        constant(new Mention(pool.member(), arguments.get(i - 1)))
+                                .ifPresent(defaultKeys::add);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns a constant string, or the name of an enum's constant. */
+    private Optional<String> constant(Mention key) {
+        TypedBody body = graph.body(key.member());
+        Expression value = body.syntax()
+                .inlined(
+                        key.at() instanceof Expression.Call call
+                                        && call.arguments().isEmpty()
+                                ? body.receiver(call)
+                                : key.at());
+        if (body.syntax().variable(value).isPresent()) {
+            return Optional.empty();
+        }
+        return body.field(value)
+                .filter(known -> known.in().isEnum())
+                .map(known -> known.field().name())
+                .or(() -> module.strings(value, key.member().in()).stream().findFirst());
+    }
+}

@@ -1,0 +1,233 @@
+package dev.fencing.code.checks.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.file.FileFindings;
+import dev.fencing.code.checks.paths.Triggers.Kind;
+import dev.fencing.code.checks.paths.Triggers.Trigger;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.paths.PathStep;
+import dev.fencing.code.paths.PathWrite;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.paths.Reach;
+import dev.fencing.code.paths.Reach.Verdict;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a {@code @NonJobWriter} for web code from hiding the write of a job.
+ *
+ * <pre><code>
+ * &#64;FencedJob &#64;Retryable void run() { … }
+ * &#64;Recover void instead(Exception cause) { stock.set(last); }   // runs after the lease has ended
+ * </code></pre>
+ *
+ * <p>No call leads from the job to that write, so its path begins in the fallback, where a writer on the class accepts
+ * it. This check looks for jobs above the {@link Triggers} of such code. Without a writer, the path is an error anyway.
+ */
+public final class TriggeredWriterCheck {
+
+    /**
+     * A place on the way up from a write.
+     *
+     * @param isOutside whether the lease of a job that runs this place does not cover the write
+     * @param isCertain whether the write is known to run on another thread, and no step on the way is a guess
+     */
+    private record Visit(Member member, Optional<Expression> call, boolean isOutside, boolean isCertain) {
+        Key key() {
+            return new Key(member, call.map(Expression::span), isOutside, isCertain);
+        }
+    }
+
+    private record Key(Member member, Optional<Span> call, boolean isOutside, boolean isCertain) {}
+
+    private record Found(PathStep write, Visit job) {
+        Member reportedIn() {
+            return job.isCertain() ? job.member() : write.member();
+        }
+    }
+
+    private final CallGraph graph;
+    private final Contexts contexts;
+    private final Paths paths;
+    private final Triggers triggers;
+    private @Nullable Map<Member, List<Found>> found;
+
+    public TriggeredWriterCheck(OrmAnalysis orm, Paths paths) {
+        this.graph = orm.graph();
+        this.contexts = orm.scopes();
+        this.paths = paths;
+        this.triggers = new Triggers(orm);
+    }
+
+    public void check(Member member, FileFindings findings) {
+        if (found == null) {
+            found = paths.allSteps()
+                    .filter(this::isAcceptedByWriter)
+                    .flatMap(write -> jobs(write).stream().map(job -> new Found(write, job)))
+                    .collect(Collectors.groupingBy(Found::reportedIn));
+        }
+        found.getOrDefault(member, List.of()).forEach(each -> report(each.write(), each.job(), findings));
+    }
+
+    private boolean isAcceptedByWriter(PathStep step) {
+        Reach reach = step.reach();
+        return reach.cover() == Reach.Cover.DECLARED
+                && reach.check() == Reach.Check.NONE
+                && paths.start(step)
+                        .filter(start -> start == Start.JOB || reach.from(start) != Verdict.ACCEPTED)
+                        .isEmpty();
+    }
+
+    /** Returns the jobs that trigger a write which their lease does not cover, or that have no lease. */
+    private List<Visit> jobs(PathStep write) {
+        Reach inCallback = write.next() instanceof PathStep.Call call
+                ? call.reach()
+                : write.own().map(PathWrite::reach).orElse(write.reach());
+        Deque<Visit> pending = new ArrayDeque<>();
+        triggers.of(write.member()).forEach(each -> pending.add(visit(each, !isFencedInJob(write.reach()), true)));
+        triggers.ofCallbacks(write.member(), write.at())
+                .forEach(each -> pending.add(visit(each, !isFencedInJob(inCallback), false)));
+
+        List<Visit> jobs = new ArrayList<>();
+        Set<Key> seen = new HashSet<>();
+        while (!pending.isEmpty()) {
+            Visit next = pending.pop();
+            if (!seen.add(next.key())) {
+                continue;
+            }
+            Optional<Start> start = start(next);
+            boolean isFencedJob = start.equals(Optional.of(Start.JOB));
+            boolean isUnsafe = isFencedJob
+                    ? next.isOutside()
+                    : start.filter(each -> each.isBackground() && each != Start.SHUTDOWN)
+                            .isPresent();
+            if (isUnsafe && !isReported(next, write)) {
+                jobs.add(next);
+            } else if (!isFencedJob && !isUnsafe) {
+                above(next).forEach(pending::add);
+            }
+        }
+        jobs.sort(Comparator.comparing(each -> PathMessages.name(each.member())));
+        return jobs;
+    }
+
+    /** A non-job writer ignores the epoch, so no job may use one for a table with an epoch column. */
+    private static boolean isFencedInJob(Reach reach) {
+        return reach.onJobConnection() && !reach.table().hasEpochColumn();
+    }
+
+    private Stream<Visit> above(Visit below) {
+        Member member = below.member();
+        Stream<Visit> callers = Links.of(graph).to(member).stream()
+                .map(link -> new Visit(
+                        link.caller(),
+                        Optional.of(link.call()),
+                        below.isOutside() || leavesThread(link.caller(), link.places()),
+                        below.isCertain() && link.certain() && contexts.isChecked(link.caller())));
+        Stream<Trigger> others = Stream.concat(
+                triggers.of(member).stream(),
+                below.call().stream().flatMap(call -> triggers.ofCallbacks(member, call)));
+        return Stream.concat(callers, others.map(each -> visit(each, below.isOutside(), false)));
+    }
+
+    private Visit visit(Trigger trigger, boolean isOutside, boolean isCertain) {
+        Member member = trigger.member();
+        Placements placements = Placements.of(graph);
+        boolean leavesJob = switch (trigger.kind()) {
+            case IN_PLACE -> false;
+            case AROUND -> EntryPoints.of(graph).isJob(member);
+            case UNKNOWN_THREAD, OTHER_THREAD -> true;
+        };
+        Set<Placement> places =
+                trigger.call().map(call -> placements.of(member, call)).orElseGet(() -> placements.of(member));
+        return new Visit(
+                member,
+                trigger.call(),
+                isOutside || leavesJob || leavesThread(member, places),
+                isCertain && trigger.kind() == Kind.OTHER_THREAD && contexts.isChecked(member));
+    }
+
+    private boolean leavesThread(Member member, Set<Placement> places) {
+        return places.stream().anyMatch(place -> Placements.of(graph).leavesThread(member, place));
+    }
+
+    private Optional<Start> start(Visit visit) {
+        Member member = visit.member();
+        EntryPoints entries = EntryPoints.of(graph);
+        Expression call = visit.call().orElse(null);
+        if (call == null) {
+            return entries.of(member);
+        }
+        return Placements.of(graph).of(member, call).stream()
+                .flatMap(place -> entries.at(member, call, place).stream())
+                .max(Comparator.naturalOrder())
+                .or(() -> JobCode.of(graph.module())
+                        .at(graph.body(member), call)
+                        .filter(any -> !contexts.isFenced(member, call))
+                        .map(Start::of))
+                .or(() -> entries.of(member));
+    }
+
+    /** Whether the job's call has an ordinary path to the table, which is rejected. */
+    private boolean isReported(Visit job, PathStep write) {
+        return paths.steps(job.member()).stream()
+                .filter(step -> job.call()
+                        .map(Expression::span)
+                        .equals(Optional.of(step.at().span())))
+                .filter(step -> paths.start(step)
+                        .filter(start -> step.reach().from(start) == Verdict.REJECTED)
+                        .isPresent())
+                .anyMatch(step -> step.reach().table().equals(write.reach().table()));
+    }
+
+    private static void report(PathStep write, Visit job, FileFindings findings) {
+        TableName table = write.reach().table().name();
+        String fix =
+                "Make this write in the job itself, on its thread. If a stale write does no harm, give the @NonJobWriter background = true.";
+        if (write.reach().table().hasEpochColumn()) {
+            fix = "Make this write in the job itself, with a @FencedWrite method.";
+        }
+        if (job.isCertain()) {
+            findings.add(
+                    job.member(),
+                    Rule.UnfencedWrite,
+                    job.call().orElseThrow().span(),
+                    table,
+                    "This call makes " + PathMessages.name(write.member()) + " write the fenced table " + table
+                            + " on another thread, outside any job. The @NonJobWriter on the way checks no lease.",
+                    fix);
+        } else {
+            findings.add(
+                    write.member(),
+                    Rule.UnknownEntryPoint,
+                    write.at().span(),
+                    table,
+                    "The job " + PathMessages.name(job.member()) + " may trigger this write of the fenced table "
+                            + table + ", outside a lease. The @NonJobWriter on the way checks none.",
+                    fix);
+        }
+    }
+}

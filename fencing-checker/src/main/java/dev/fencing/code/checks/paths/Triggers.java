@@ -1,0 +1,311 @@
+package dev.fencing.code.checks.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.carriers.CallOperand;
+import dev.fencing.code.carriers.ForeignFlow;
+import dev.fencing.code.commit.spring.SpringModel;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.SavingCalls;
+import dev.fencing.code.execution.BareObjects;
+import dev.fencing.code.execution.Components;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.ProxyTracer;
+import dev.fencing.code.execution.SecondCallers;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.types.Usages;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the code that makes a method or a callback run without calling it, or on another thread than its {@link Links}
+ * show.
+ */
+final class Triggers {
+
+    /** Where the triggered code runs. */
+    enum Kind {
+        IN_PLACE,
+        /** In the proxy of the trigger's method. If that is a job, this is outside its lease. */
+        AROUND,
+        UNKNOWN_THREAD,
+        OTHER_THREAD
+    }
+
+    /** A call in a member, or else all of that member. */
+    record Trigger(Member member, Optional<Expression> call, Kind kind) {}
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Map<Member, List<Trigger>> ofMembers = new HashMap<>();
+    private final IdentityHashMap<Expression, List<Trigger>> ofClosures = new IdentityHashMap<>();
+
+    Triggers(OrmAnalysis orm) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.module = graph.module();
+    }
+
+    List<Trigger> of(Member member) {
+        return ofMembers.computeIfAbsent(
+                member,
+                key -> Stream.of(
+                                ofAdvice(member),
+                                ofFallback(member),
+                                ofListener(member),
+                                ofEntity(member),
+                                ofOverride(member))
+                        .flatMap(each -> each)
+                        .toList());
+    }
+
+    /** Returns the triggers of the callbacks around some code. */
+    Stream<Trigger> ofCallbacks(Member member, Expression code) {
+        if (!Placements.of(graph).of(member, code).contains(Placement.ELSEWHERE)) {
+            return Stream.empty();
+        }
+        return graph.body(member)
+                .syntax()
+                .enclosingClosures(code)
+                .flatMap(closure ->
+                        ofClosures.computeIfAbsent(closure, key -> ofStored(new Mention(member, closure))).stream());
+    }
+
+    private Stream<Trigger> ofAdvice(Member advice) {
+        if (!SpringModel.isAdvice(advice)) {
+            return Stream.empty();
+        }
+        return graph.members()
+                .filter(each -> SpringModel.mayAdvise(graph, advice, each))
+                .map(each -> new Trigger(each, Optional.empty(), Kind.AROUND));
+    }
+
+    private Stream<Trigger> ofFallback(Member fallback) {
+        boolean recovers = graph.methodAnnotations(fallback).anyMatch(BackgroundWork::isFallback);
+        return graph.withSubtypes(fallback.className())
+                .flatMap(module::hierarchyOf)
+                .filter(in -> recovers || module.mentions().contains(in.file(), BackgroundWork.FALLBACK))
+                .flatMap(Known::methods)
+                .filter(each -> recovers
+                        ? isRecoveredBy(each, fallback)
+                        : named(each, BackgroundWork.FALLBACK)
+                                .contains(fallback.method().name()))
+                .map(each -> new Trigger(each, Optional.empty(), Kind.AROUND));
+    }
+
+    /** Spring Retry passes the exception, and then some of the method's arguments. */
+    private boolean isRecoveredBy(Member method, Member fallback) {
+        List<String> chosen = named(method, "recover");
+        return annotations(method).anyMatch(each -> each.is("Retryable"))
+                && (chosen.isEmpty() || chosen.contains(fallback.method().name()))
+                && fallback.method().parameters().size()
+                        <= method.method().parameters().size() + 1;
+    }
+
+    private List<String> named(Member method, String element) {
+        return annotations(method)
+                .flatMap(each -> module.strings(each, element, method.in()).stream())
+                .toList();
+    }
+
+    private Stream<Annotation> annotations(Member method) {
+        return Stream.concat(graph.inheritedAnnotations(method), method.in().type().annotations().stream());
+    }
+
+    private Stream<Trigger> ofListener(Member listener) {
+        FrameworkCalls events = FrameworkCalls.of(graph);
+        if (!events.isListener(listener)) {
+            return Stream.empty();
+        }
+        // Spring keeps a transactional listener on the publisher's thread.
+        Kind delivery = events.isRerouted() && events.runsBeforeCommit(listener) && hasAsynchronousMulticaster()
+                ? Kind.OTHER_THREAD
+                : Kind.IN_PLACE;
+        List<Trigger> found = new ArrayList<>();
+        events.returningTo(listener)
+                .forEach(each -> found.add(new Trigger(
+                        each, Optional.empty(), delivery == Kind.IN_PLACE ? delivery : Kind.UNKNOWN_THREAD)));
+        for (Links.Link link : Links.of(graph).to(listener)) {
+            if (delivery == Kind.OTHER_THREAD
+                    && ThreadTransactions.eventMethods().contains(link.call().name())) {
+                found.add(new Trigger(link.caller(), Optional.of(link.call()), delivery));
+            }
+        }
+        calls(
+                        graph.calling(ThreadTransactions.MULTICAST_EVENT),
+                        Kind.UNKNOWN_THREAD,
+                        (body, call) -> call.name().equals(ThreadTransactions.MULTICAST_EVENT)
+                                && events.receivers(body, call).contains(listener))
+                .forEach(found::add);
+        return found.stream();
+    }
+
+    /**
+     * Whether the bean that delivers all events gets an executor. A multicaster that a class keeps for itself does not
+     * count.
+     */
+    private boolean hasAsynchronousMulticaster() {
+        return calls(
+                        graph.calling(ThreadTransactions.SET_EXECUTOR),
+                        Kind.OTHER_THREAD,
+                        (body, call) -> call.name().equals(ThreadTransactions.SET_EXECUTOR)
+                                && module.hasSupertype(body.owner(call), ThreadTransactions::reroutesEvents)
+                                && call.arguments().stream()
+                                        .noneMatch(
+                                                each -> body.type(each).name().endsWith("SyncTaskExecutor"))
+                                && ProxyTracer.of(graph).origins(body.member(), body.receiver(call)).stream()
+                                        .anyMatch(this::mayBeMulticasterBean))
+                .findAny()
+                .isPresent();
+    }
+
+    private boolean mayBeMulticasterBean(Mention origin) {
+        Member member = origin.member();
+        if (graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean)) {
+            List<String> names = Components.namesOf(module, member);
+            return names.isEmpty() || names.contains(ThreadTransactions.MULTICASTER) || graph.parameter(origin) >= 0;
+        }
+        return !(origin.at() instanceof Expression.New) || !member.method().isVoid();
+    }
+
+    /** Saving an entity runs its callbacks and those of its listeners, and publishes its domain events. */
+    private Stream<Trigger> ofEntity(Member callback) {
+        if (graph.methodAnnotations(callback)
+                .noneMatch(each -> ManagedEntities.isWriteCallback(each) || ThreadTransactions.returnsEvents(each))) {
+            return Stream.empty();
+        }
+        String entity = module.methods().callee(callback).parameterTypes().stream()
+                .findFirst()
+                .orElse(callback.className());
+        return calls(
+                SavingCalls.in(graph),
+                Kind.IN_PLACE,
+                (body, call) -> SavingCalls.saves(body, call) && graph.mayBe(entity, orm.savedType(body, call)));
+    }
+
+    /** A library runs the override of an object that it is given, as a thread does with {@code run}. */
+    private Stream<Trigger> ofOverride(Member method) {
+        if (graph.withOverridden(method).noneMatch(new SecondCallers(graph)::overridesLibrary)) {
+            return Stream.empty();
+        }
+        BareObjects objects = new BareObjects(graph);
+        boolean isTask = JobCode.of(module).isTask(method);
+        return objects.origins(method.className())
+                .flatMap(origin -> users(
+                        origin,
+                        objects.calls(origin, method.className()),
+                        isTask ? Kind.OTHER_THREAD : Kind.UNKNOWN_THREAD));
+    }
+
+    private List<Trigger> ofStored(Mention closure) {
+        Stream<Trigger> users = users(
+                closure, ForeignFlow.calls(module, closure, Optional.empty(), this::isCarried), Kind.UNKNOWN_THREAD);
+        // The paths through the callback's own member are judged as usual.
+        return Stream.concat(users, feeding(closure))
+                .filter(each -> !each.member().equals(closure.member()))
+                .toList();
+    }
+
+    /** The result of {@code CurrentJob.carry} stays in its job on any thread. */
+    private boolean isCarried(Mention task) {
+        return task.at() instanceof Expression.Call call
+                && ThreadTransactions.carriesJob(graph.body(task.member()).owner(call), call.name());
+    }
+
+    private Stream<Trigger> users(Mention object, Optional<List<CallOperand>> calls, Kind asTask) {
+        if (calls.isEmpty()) {
+            // The search has run out of steps, so any job may be a user.
+            return graph.members()
+                    .filter(each -> EntryPoints.of(graph).isJob(each)
+                            && module.runTogether(each.in(), object.member().in()))
+                    .map(job -> new Trigger(job, Optional.empty(), Kind.UNKNOWN_THREAD));
+        }
+        return calls.get().stream()
+                .flatMap(each ->
+                        place(each, asTask)
+                                .map(kind -> new Trigger(each.member(), Optional.of(each.call()), kind))
+                                .stream());
+    }
+
+    /**
+     * Returns where a call runs the code of its operand, unless it only keeps it or passes it to the application's own
+     * code.
+     */
+    private Optional<Kind> place(CallOperand operand, Kind asTask) {
+        TypedBody body = graph.body(operand.member());
+        Expression.Call call = operand.call();
+        String owner = body.owner(call);
+        if (new HandOffs(graph).startsTask(operand)) {
+            return Optional.of(asTask);
+        } else if (operand.isReceiver()
+                && (BackgroundWork.isCallback(owner)
+                        || body.targets(call).stream().anyMatch(each -> !each.hasBody()))) {
+            return Optional.of(Kind.IN_PLACE);
+        } else if (!body.targets(call).isEmpty()
+                || graph.isApplication(owner)
+                || Containers.onlyHoldsOrPrints(owner, call.name())
+                || body.operations(call).contains(new Operation.Logs())
+                || (operand.isReceiver() && Containers.isContainer(owner))) {
+            return Optional.empty();
+        }
+        boolean staysInJob = Placements.of(graph).runsInPlace(body, call)
+                || ThreadTransactions.carriesJob(owner, call.name())
+                || ThreadTransactions.runsAtEndOfTransaction(owner, call.name());
+        return Optional.of(staysInJob ? Kind.IN_PLACE : Kind.UNKNOWN_THREAD);
+    }
+
+    /** After {@code sink.asFlux().subscribe(callback)} at startup, any use of that field may run the callback. */
+    private Stream<Trigger> feeding(Mention closure) {
+        TypedBody body = graph.body(closure.member());
+        Optional<Expression.Call> subscription = body.syntax()
+                .withUses(closure.at())
+                .flatMap(each -> body.syntax().consumer(each).stream())
+                .filter(call -> body.targets(call).isEmpty()
+                        && !Containers.isContainer(body.owner(call))
+                        && !new HandOffs(graph).changesThread(body, call))
+                .findFirst();
+        if (subscription.isEmpty()
+                || orm.scopes().of(closure.member()).stream()
+                        .anyMatch(each -> each.inRequest() || each.start() == Start.REQUEST)) {
+            return Stream.empty();
+        }
+        return body.syntax()
+                .chain(subscription.get())
+                .flatMap(
+                        each -> (each instanceof Expression.Call getter ? body.returnedField(getter) : body.field(each))
+                                .stream())
+                .flatMap(new Usages(module)::aliases)
+                .map(use -> new Trigger(use.member(), Optional.of(use.at()), Kind.UNKNOWN_THREAD));
+    }
+
+    private Stream<Trigger> calls(Stream<Member> members, Kind kind, BiPredicate<TypedBody, Expression.Call> wanted) {
+        return members.map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream()
+                        .filter(call -> wanted.test(body, call))
+                        .map(call -> new Trigger(body.member(), Optional.of(call), kind)));
+    }
+}

@@ -1,0 +1,229 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.Match;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the factory on which a mapper, a repository or an entity runs, if the sources declare one. No call shows it:
+ *
+ * <pre><code>
+ * &#64;MapperScan(basePackages = "shop.depot", sqlSessionFactoryRef = "depotSessions")
+ * </code></pre>
+ */
+public final class SessionFactories {
+
+    /** A bean method, or a scan that names an undeclared bean. */
+    public record Factory(Known in, Span at, String name, Match isOnOtherPool) {}
+
+    private record Library(String scan, List<String> references, Pattern beanTypes) {}
+
+    private static final Library MYBATIS = new Library(
+            "MapperScan",
+            List.of("sqlSessionTemplateRef", "sqlSessionFactoryRef"),
+            Pattern.compile("\\w*SqlSessionFactory(Bean)?"));
+    private static final Library JPA = new Library(
+            "EnableJpaRepositories",
+            List.of("entityManagerFactoryRef"),
+            Pattern.compile("\\w*EntityManagerFactory(Bean)?"));
+
+    /** {@code factory} is empty for the default one. */
+    private record Scan(Library library, Known in, Annotation annotation, String factory) {}
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final BeanMethods beans;
+    private final List<Scan> scans = new ArrayList<>();
+    private final boolean areDeclared;
+    private final Map<String, List<Factory>> byType = new HashMap<>();
+
+    private SessionFactories(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+        this.beans = PoolTracer.of(graph).beans();
+        module.allTypes().forEach(in -> in.type().annotations().forEach(each -> addScan(in, each)));
+        this.areDeclared = scans.stream().anyMatch(each -> !each.factory().isEmpty())
+                || Stream.of(MYBATIS, JPA)
+                        .anyMatch(each -> beans(each).findAny().isPresent());
+    }
+
+    public static SessionFactories of(CallGraph graph) {
+        return graph.module().shared(SessionFactories.class, "", () -> new SessionFactories(graph));
+    }
+
+    /** Whether each factory that a type may have is known to be on another pool than a job's. */
+    public boolean isOnOtherPool(String type) {
+        return !of(type).isEmpty() && of(type).stream().allMatch(each -> each.isOnOtherPool() == Match.ALWAYS);
+    }
+
+    /** Returns the factories that a type may have; none if that is Boot's, or if it needs none. */
+    public List<Factory> of(String type) {
+        if (!areDeclared || !graph.isApplication(type)) {
+            return List.of();
+        }
+        return byType.computeIfAbsent(
+                type, key -> module.signature(type).stream().flatMap(this::find).toList());
+    }
+
+    private void addScan(Known in, Annotation annotation) {
+        for (Library library : List.of(MYBATIS, JPA)) {
+            if (annotation.is(library.scan())) {
+                String factory = library.references().stream()
+                        .flatMap(each -> module.strings(annotation, each, in).stream())
+                        .findFirst()
+                        .orElse("");
+                scans.add(new Scan(library, in, annotation, factory));
+            }
+        }
+    }
+
+    private Stream<Factory> find(Known type) {
+        if (type.isInterface()) {
+            return ofInterface(type);
+        }
+        // An entity runs where its repositories do, and a generic service where the mapper does that it names.
+        String name = type.type().qualifiedName();
+        boolean isEntity = Trees.hasAnnotation(type.type().annotations(), "Entity");
+        Stream<Known> interfaces = isEntity
+                ? module.allTypes()
+                        .filter(in -> isRepository(in) && typeArguments(in).anyMatch(name::equals))
+                : typeArguments(type).flatMap(each -> module.type(each).stream());
+        List<Factory> found =
+                interfaces.filter(Known::isInterface).flatMap(this::ofInterface).toList();
+        return found.isEmpty() && isEntity
+                ? beans(JPA).filter(bean -> manages(bean, name)).map(this::judge)
+                : found.stream();
+    }
+
+    private Stream<Factory> ofInterface(Known type) {
+        Library library = isRepository(type) ? JPA : MYBATIS;
+        String name = type.type().qualifiedName();
+        if (library.equals(MYBATIS)
+                && module.implementations().named(name).stream().anyMatch(each -> !each.isInterface())) {
+            return Stream.empty();
+        }
+        List<Member> all = beans(library)
+                .filter(each -> module.runTogether(each.in(), type))
+                .toList();
+        List<Scan> own = scans.stream()
+                .filter(each ->
+                        each.library().equals(library) && module.runTogether(each.in(), type) && includes(each, type))
+                .toList();
+        if (!own.isEmpty()) {
+            return own.stream().flatMap(scan -> scan.factory().isEmpty() ? byDefault(all) : named(scan));
+        } else if (library.equals(MYBATIS)
+                && graph.calling("MapperScannerConfigurer").findAny().isPresent()) {
+            // Which packages that scans is not read.
+            return all.stream().map(this::judge);
+        }
+        return library.equals(JPA) || new MapperInterfaces(module).isMapper(type) ? byDefault(all) : Stream.empty();
+    }
+
+    private Stream<Factory> byDefault(List<Member> all) {
+        List<Member> primary = all.stream()
+                .filter(each -> beans.isPrimary(each) || beans.hasDefaultName(each))
+                .toList();
+        // Boot keeps its own factory beside one that is no default candidate.
+        return (primary.isEmpty() ? all : primary)
+                .stream()
+                        .filter(bean -> bean.method().annotations().stream()
+                                .noneMatch(each -> Attribute.constants(each, "defaultCandidate")
+                                        .contains("false")))
+                        .map(this::judge);
+    }
+
+    private Stream<Factory> named(Scan scan) {
+        if (!beans.isDeclared(scan.factory())) {
+            return Stream.of(new Factory(
+                    scan.in(),
+                    scan.annotation().span(),
+                    scan.factory(),
+                    DataSources.isDefaultBean(scan.factory()) ? Match.NEVER : Match.MAYBE));
+        }
+        return beans.all().stream()
+                .filter(each -> beans.hasName(each, scan.factory()) && module.runTogether(each.in(), scan.in()))
+                .map(this::judge);
+    }
+
+    private Factory judge(Member bean) {
+        boolean isOther = graph.results(bean).anyMatch(PoolTracer.of(graph)::hasOtherPool);
+        return new Factory(
+                bean.in(),
+                bean.method().annotations().get(0).span(),
+                bean.method().name(),
+                isOther ? Match.ALWAYS : Match.NEVER);
+    }
+
+    private boolean includes(Scan scan, Known type) {
+        List<String> packages = Stream.of("value", "basePackages", "basePackageClasses")
+                .flatMap(element -> scan.annotation().value(element).stream())
+                .flatMap(value -> packages(value, scan.in()))
+                .toList();
+        boolean isMarked = Attribute.constants(scan.annotation(), "annotationClass").stream()
+                .allMatch(each -> Trees.hasAnnotation(type.type().annotations(), Names.simple(each)));
+        return isMarked
+                && (packages.isEmpty() ? List.of(scan.in().file().packageName()) : packages)
+                        .stream().anyMatch(each -> isBelow(type.type().qualifiedName(), each));
+    }
+
+    private boolean manages(Member factory, String entity) {
+        return graph.body(factory).syntax().calls().stream()
+                .filter(call -> call.name().equals("packages") || call.name().equals("setPackagesToScan"))
+                .flatMap(call -> call.arguments().stream())
+                .flatMap(each -> packages(each, factory.in()))
+                .anyMatch(each -> isBelow(entity, each));
+    }
+
+    private Stream<String> packages(Expression value, Known in) {
+        return Trees.elements(value).stream()
+                .flatMap(each -> each instanceof Expression.ClassLiteral marker
+                        ? Stream.of(Names.parent(module.qualified(marker.type(), in)))
+                        : module.strings(each, in).stream().flatMap(list -> Stream.of(list.split("[,;\\s]+"))));
+    }
+
+    /** A package may have wildcards, as in {@code shop.**.mapper}. */
+    private static boolean isBelow(String type, String pattern) {
+        String expression = Stream.of(pattern.split("\\."))
+                .map(part -> part.equals("**")
+                        ? "(?:[^.]+\\.)*"
+                        : Pattern.quote(part).replace("*", "\\E[^.]*\\Q") + "\\.")
+                .collect(Collectors.joining());
+        return pattern.isEmpty() || Pattern.compile(expression).matcher(type).lookingAt();
+    }
+
+    private Stream<Member> beans(Library library) {
+        return beans.all().stream()
+                .filter(each -> library.beanTypes()
+                        .matcher(Names.simple(each.method().result()))
+                        .matches());
+    }
+
+    private Stream<String> typeArguments(Known type) {
+        return type.type().supertypes().stream()
+                .flatMap(each -> each.arguments().stream())
+                .map(each -> module.qualified(each, type));
+    }
+
+    private boolean isRepository(Known type) {
+        return ThreadTransactions.isBlockingRepository(
+                module.withSupertypes(type.type().qualifiedName()));
+    }
+}
