@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.checks.paths.ThreadAdviceCheck;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.claims.WorkerCallCheck;
 import dev.fencing.code.checks.file.FileFindings;
@@ -27,7 +28,8 @@ public final class CrossFileChecker {
     private final ProgramWrites writes;
     private final PathCheck pathCheck;
     private final TriggeredWriterCheck triggeredWriters;
-    private final OtherDatabaseCheck otherDatabases;
+    private final ThreadAdviceCheck threadAdvice;
+ private final OtherDatabaseCheck otherDatabases;
     private final UnreadCodeCheck unreadCode;
     private final JobStartCheck jobStarts;
     private final WorkerCallCheck workerCalls;
@@ -47,7 +49,8 @@ public final class CrossFileChecker {
             boolean followsPaths) {
         this.graph = orm.graph();
         this.triggeredWriters = new TriggeredWriterCheck(orm, paths);
-        this.otherDatabases = new OtherDatabaseCheck(orm, paths);
+        this.threadAdvice = new ThreadAdviceCheck(graph, orm.scopes(), paths);
+ this.otherDatabases = new OtherDatabaseCheck(orm, paths);
         this.writes = writes;
         this.pathCheck = pathCheck;
         this.unreadCode = unreadCode;
@@ -66,7 +69,7 @@ public final class CrossFileChecker {
             entryPoints.put(file.path(), pathCheck.check(file, findings));
         }
         if (followsPaths) {
-            graph.members(file).forEach(member -> triggeredWriters.check(member, findings));
+            for (Member member : graph.members(file)) { triggeredWriters.check(member, findings); threadAdvice.check(member, findings); }
             otherDatabases.check(file, findings);
         }
         unreadCode.check(file, findings);

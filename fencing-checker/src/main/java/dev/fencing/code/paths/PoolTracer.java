@@ -77,6 +77,9 @@ public final class PoolTracer {
 
     /** Whether a call that writes, or the call to which some SQL is passed, uses the pool and thread of a job. */
     public boolean isOfJob(Member member, Expression write) {
+        if (!member.hasBody() && SessionFactories.of(graph).isOnOtherPool(member.className())) {
+            return false;
+        }
         Optional<Expression.Call> call = write instanceof Expression.Call own
                 ? Optional.of(own)
                 : graph.body(member).syntax().consumer(write);

@@ -89,6 +89,11 @@ public record Reach(
         return cover == Cover.DECLARED || cover == Cover.BACKGROUND;
     }
 
+    /** Whether a job's lease is all that fences the write. */
+    public boolean reliesOnLease() {
+        return onJobConnection && cover != Cover.BACKGROUND && check != Check.PROVED;
+    }
+
     /** Whether the write is on the caller's thread, and no code on the way holds a claim. */
     public boolean staysWithCaller() {
         return cover == Cover.NONE || cover == Cover.AFTER_COMMIT;

@@ -128,7 +128,7 @@ public final class OtherDatabaseCheck {
 
     private List<Found> search() {
         List<PathStep> jobs = paths.allSteps()
-                .filter(step -> needsLease(step.reach()) && paths.start(step).equals(Optional.of(Start.JOB)))
+                .filter(step -> step.reach().reliesOnLease() && paths.start(step).equals(Optional.of(Start.JOB)))
                 .toList();
         List<Found> all = new ArrayList<>();
         if (jobs.isEmpty()) {
@@ -166,12 +166,6 @@ public final class OtherDatabaseCheck {
             }
         }
         return all;
-    }
-
-    private static boolean needsLease(Reach reach) {
-        return reach.onJobConnection()
-                && reach.cover() != Reach.Cover.BACKGROUND
-                && reach.check() != Reach.Check.PROVED;
     }
 
     private boolean isInView(Cause cause) {

@@ -89,7 +89,13 @@ public final class TriggeredWriterCheck {
                     .flatMap(write -> jobs(write).stream().map(job -> new Found(write, job)))
                     .collect(Collectors.groupingBy(Found::reportedIn));
         }
-        found.getOrDefault(member, List.of()).forEach(each -> report(each.write(), each.job(), findings));
+        // One change settles a member, however many of its calls write and however many jobs trigger it.
+        Set<String> warned = new HashSet<>();
+        for (Found each : found.getOrDefault(member, List.of())) {
+            if (each.job().isCertain() || warned.add(each.write().table())) {
+                report(each.write(), each.job(), findings);
+            }
+        }
     }
 
     private boolean isAcceptedByWriter(PathStep step) {
