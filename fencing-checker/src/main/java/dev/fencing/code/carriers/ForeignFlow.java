@@ -93,8 +93,7 @@ public final class ForeignFlow {
     private boolean mayHaveClass(SearchPlace call, int position, String type) {
         for (Expression operand : call.frame().body().operands(call.call(), position, false)) {
             Targets.Found found = new Targets(this).of(call.to(operand));
-            String declared = call.to(operand).type().content().name();
-            if (found.isComplete() ? found.classes().contains(type) : graph.mayBe(declared, type)) {
+            if (!found.isComplete() || found.classes().contains(type)) {
                 return true;
             }
         }

@@ -1,12 +1,12 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.checks.paths.ThreadAdviceCheck;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.claims.WorkerCallCheck;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.OtherDatabaseCheck;
 import dev.fencing.code.checks.paths.PathCheck;
+import dev.fencing.code.checks.paths.ThreadAdviceCheck;
 import dev.fencing.code.checks.paths.TriggeredWriterCheck;
 import dev.fencing.code.checks.paths.UnreadCodeCheck;
 import dev.fencing.code.commit.goals.WorkerFaults;
@@ -29,7 +29,7 @@ public final class CrossFileChecker {
     private final PathCheck pathCheck;
     private final TriggeredWriterCheck triggeredWriters;
     private final ThreadAdviceCheck threadAdvice;
- private final OtherDatabaseCheck otherDatabases;
+    private final OtherDatabaseCheck otherDatabases;
     private final UnreadCodeCheck unreadCode;
     private final JobStartCheck jobStarts;
     private final WorkerCallCheck workerCalls;
@@ -50,7 +50,7 @@ public final class CrossFileChecker {
         this.graph = orm.graph();
         this.triggeredWriters = new TriggeredWriterCheck(orm, paths);
         this.threadAdvice = new ThreadAdviceCheck(graph, orm.scopes(), paths);
- this.otherDatabases = new OtherDatabaseCheck(orm, paths);
+        this.otherDatabases = new OtherDatabaseCheck(orm, paths);
         this.writes = writes;
         this.pathCheck = pathCheck;
         this.unreadCode = unreadCode;
@@ -69,7 +69,10 @@ public final class CrossFileChecker {
             entryPoints.put(file.path(), pathCheck.check(file, findings));
         }
         if (followsPaths) {
-            for (Member member : graph.members(file)) { triggeredWriters.check(member, findings); threadAdvice.check(member, findings); }
+            for (Member member : graph.members(file)) {
+                triggeredWriters.check(member, findings);
+                threadAdvice.check(member, findings);
+            }
             otherDatabases.check(file, findings);
         }
         unreadCode.check(file, findings);

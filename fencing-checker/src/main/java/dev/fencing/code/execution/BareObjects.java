@@ -5,6 +5,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.carriers.CallOperand;
 import dev.fencing.code.carriers.ForeignFlow;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.ThreadTransactions;
@@ -18,6 +19,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,10 +40,15 @@ public final class BareObjects {
     private final ProgramIndex module;
     private final Map<String, Boolean> created = new HashMap<>();
     private final Map<String, Boolean> existing = new HashMap<>();
+    private final IdentityHashMap<Expression, Optional<List<CallOperand>>> calls = new IdentityHashMap<>();
 
-    public BareObjects(CallGraph graph) {
+    private BareObjects(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
+    }
+
+    public static BareObjects of(CallGraph graph) {
+        return graph.module().shared(BareObjects.class, "", () -> new BareObjects(graph));
     }
 
     /** Whether such an object of a class, or of a subclass, may be passed around. */
@@ -50,7 +57,7 @@ public final class BareObjects {
                 type,
                 key -> areCreated(type)
                         || reflected(type).findAny().isPresent()
-                        || handedOut(type).findAny().isPresent());
+                        || handedOut(type).anyMatch(each -> !isOnlyDescribed(graph.body(each.member()), each.at())));
     }
 
     /**
@@ -66,9 +73,44 @@ public final class BareObjects {
                 handedOut(type).filter(each -> graph.results(each.member()).noneMatch(each::equals)));
     }
 
+    /** Returns the uses of the beans that a post-processor is given before they have their proxies. */
+    public Stream<Mention> uninitialized() {
+        return graph.inFilesWith(Frameworks.BEFORE_PROXY)
+                .filter(each -> each.method().name().equals(Frameworks.BEFORE_PROXY))
+                .flatMap(each -> each.method().parameters().stream()
+                        .limit(1)
+                        .flatMap(bean -> graph.body(each).syntax().uses(bean).stream())
+                        .map(use -> new Mention(each, use)));
+    }
+
     /** Returns the calls that may get the object from an origin, or nothing if the search runs out of steps. */
     public Optional<List<CallOperand>> calls(Mention origin, String type) {
-        return ForeignFlow.calls(module, origin, Optional.of(type), this::isOtherObject);
+        // All subclasses share the search for the this of their base class.
+        String declared = graph.body(origin.member()).type(origin.at()).name();
+        String searched = module.areRelated(declared, type) ? declared : type;
+        return calls.computeIfAbsent(
+                        origin.at(),
+                        key -> ForeignFlow.calls(
+                                module,
+                                origin,
+                                Optional.of(searched),
+                                value -> isOtherObject(value) || isThisOfSubclass(value, searched)))
+                .map(all -> all.stream().filter(each -> mayBe(each, type)).toList());
+    }
+
+    /** That has a search of its own, which concerns no other subclass. */
+    private boolean isThisOfSubclass(Mention value, String type) {
+        String own = value.member().className();
+        return Trees.isItself(value.at())
+                && !own.equals(type)
+                && graph.isApplication(type)
+                && module.isSubtype(own, type);
+    }
+
+    private boolean mayBe(CallOperand operand, String type) {
+        TypedBody body = graph.body(operand.member());
+        return body.operands(operand.call(), operand.position(), false).stream()
+                .anyMatch(each -> graph.mayBe(body.type(each).content().name(), type));
     }
 
     /** Examples are {@code getBean(job.getClass())} and {@code initializeBean(job, name)}, which return a proxy. */
@@ -166,9 +208,7 @@ public final class BareObjects {
                 .flatMap(member -> {
                     BodySyntax syntax = graph.body(member).syntax();
                     return syntax.expressions().stream()
-                            .filter(each -> Trees.isThis(each)
-                                    && isPassedOn(syntax, each)
-                                    && !isOnlyDescribed(graph.body(member), each))
+                            .filter(each -> Trees.isThis(each) && isPassedOn(syntax, each))
                             .filter(each -> each instanceof Expression.Select outer
                                     ? Trees.nameOf(outer.target())
                                             .equals(type.type().name())

@@ -39,7 +39,7 @@ public final class ProxyTracer {
     private ProxyTracer(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
-        this.objects = new BareObjects(graph);
+        this.objects = BareObjects.of(graph);
     }
 
     public static ProxyTracer of(CallGraph graph) {

@@ -9,6 +9,9 @@ public final class Frameworks {
 
     public static final String SPRING = "org.springframework.";
 
+    /** Spring passes each bean to this method of a post-processor before it adds the proxy. */
+    public static final String BEFORE_PROXY = "postProcessBeforeInitialization";
+
     /** A type that every application with Spring's proxies has. */
     public static final String SPRING_AOP = "org.springframework.aop.Advisor";
 

@@ -4,6 +4,7 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.FencingRuntime;
@@ -256,6 +257,10 @@ public final class PoolTracer {
                 && !call.arguments().isEmpty()
                 && call.arguments().get(0) instanceof Expression.Text name) {
             return beans.named(name.text().text());
+        } else if (selectsInjectedBean(body, call)
+                && call.arguments().get(0) instanceof Expression.Text name
+                && beans.isDeclared(name.text().text())) {
+            return beans.named(name.text().text());
         } else if (body.types().isStatic(call)
                 && (call.receiver().isPresent() || !call.arguments().isEmpty())) {
             boolean fromUrl = DataSources.connects(call.name())
@@ -267,6 +272,14 @@ public final class PoolTracer {
                 .map(each -> Stream.concat(
                         each.filter(argument -> body.type(argument.at()).isKnown()),
                         Stream.of(new Mention(member, body.receiver(call)))));
+    }
+
+    /** Spring fills an injected map with the beans under their names. */
+    private boolean selectsInjectedBean(TypedBody body, Expression.Call call) {
+        return call.name().equals("get")
+                && call.arguments().size() == 1
+                && Containers.isKeyed(body.owner(call))
+                && ProxyTracer.of(graph).isOnInjectedBean(body.member(), call);
     }
 
     /** One helper often builds the templates or factories of all pools, so its other callers must not count. */

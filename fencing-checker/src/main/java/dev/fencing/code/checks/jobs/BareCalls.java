@@ -46,7 +46,7 @@ final class BareCalls {
     BareCalls(CallGraph graph, Member job) {
         this.graph = graph;
         this.module = graph.module();
-        this.objects = new BareObjects(graph);
+        this.objects = BareObjects.of(graph);
         this.job = job;
     }
 
@@ -76,8 +76,7 @@ final class BareCalls {
     List<Found> carried() {
         List<Found> found = new ArrayList<>();
         objects.origins(job.className()).forEach(origin -> follow(origin, true, found));
-        objects.reflected(job.className())
-                .filter(this::isCastToJobsType)
+        Stream.concat(objects.reflected(job.className()).filter(this::isCastToJobsType), objects.uninitialized())
                 .forEach(origin -> follow(origin, false, found));
         return found;
     }
@@ -95,7 +94,8 @@ final class BareCalls {
             Match runs = runsJob(each);
             boolean isOnThis = each.isReceiver()
                     && Trees.isItself(graph.body(each.member()).receiver(each.call()));
-            if (runs != Match.NEVER && !isOnThis) {
+            // Two guesses would blame each job for any use of reflection.
+            if ((runs == Match.ALWAYS || (runs == Match.MAYBE && isOfJob)) && !isOnThis) {
                 found.add(new Found(
                         job, origin, new Mention(each.member(), each.call()), isOfJob && runs == Match.ALWAYS));
             }

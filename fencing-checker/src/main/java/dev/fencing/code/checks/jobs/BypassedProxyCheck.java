@@ -101,7 +101,8 @@ final class BypassedProxyCheck {
                         + " on an object from " + origin + ", which has no proxy. The job then runs without its lease";
         String fix = Trees.isThis(found.origin().at())
                 ? "Do not pass this in " + origin + ". Let Spring inject the bean into the code that runs it."
-                : "Make " + job.in().type().name() + " a bean, and inject it instead of creating it in " + origin + ".";
+                : "Let Spring inject " + job.in().type().name() + " as a bean, instead of using the object from "
+                        + origin + ".";
         List<String> known =
                 bypassedJobs.computeIfAbsent(new Call(member, call.span().start()), key -> new ArrayList<>());
         if (!known.contains(job.in().file().path())) {

@@ -14,7 +14,6 @@ import dev.fencing.code.paths.DynamicPools;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.PathWrite;
 import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.SessionFactories;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -128,7 +127,8 @@ public final class OtherDatabaseCheck {
 
     private List<Found> search() {
         List<PathStep> jobs = paths.allSteps()
-                .filter(step -> step.reach().reliesOnLease() && paths.start(step).equals(Optional.of(Start.JOB)))
+                .filter(step ->
+                        step.reach().reliesOnLease() && paths.start(step).equals(Optional.of(Start.JOB)))
                 .toList();
         List<Found> all = new ArrayList<>();
         if (jobs.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.paths;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
@@ -7,31 +8,66 @@ import dev.fencing.code.commit.spring.SpringModel;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Rule;
-/** Warns of an aspect that takes a job's write off its thread, as with {@code pool.submit(() -> call.proceed())}. Its pointcut is only a guess. */
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Warns of an aspect that takes a job's write off its thread, as with {@code pool.submit(() -> call.proceed())}. Its
+ * pointcut is only a guess.
+ */
 public record ThreadAdviceCheck(CallGraph graph, Contexts contexts, Paths paths) {
 
+    private static final String PROCEED = "proceed";
+
     public void check(Member advice, FileFindings findings) {
-        if (!SpringModel.isAdvice(advice)) {
+        if (!SpringModel.isAdvice(advice) || !proceedsOnOtherThread(advice)) {
             return;
         }
-        for (Expression.Call call : graph.body(advice).syntax().calls()) {
-            if (call.name().equals("proceed") && new HandOffs(graph).isCertain(advice, call)) {
-                paths.allSteps().filter(step -> needsThread(step) && SpringModel.mayAdvise(graph, advice, step.member())).findFirst().ifPresent(step -> findings.add(
-                        advice, Rule.UnknownEntryPoint, call.span(), step.reach().table().name(),
-                        "This advice may run " + PathMessages.name(step.member()) + " on another thread, where no job fences its write of " + step.table() + ".",
+        paths.allSteps()
+                .filter(step -> needsThread(step) && SpringModel.mayAdvise(graph, advice, step.member()))
+                .findFirst()
+                .ifPresent(step -> findings.add(
+                        advice,
+                        Rule.UnknownEntryPoint,
+                        advice.method().span(),
+                        step.reach().table().name(),
+                        "This advice may run " + PathMessages.name(step.member())
+                                + " on another thread, where no job fences its write of " + step.table() + ".",
                         "Exclude that method from the pointcut, so that it writes on the job's thread."));
+    }
+
+    /** Both the hand-off and the call of {@code proceed} may be in helpers. */
+    private boolean proceedsOnOtherThread(Member advice) {
+        Links links = Links.of(graph);
+        Set<Member> proceeding = links.above(graph.calling(PROCEED));
+        for (Member member : Worklist.closure(
+                List.of(advice),
+                each -> links.from(each).stream().map(Links.Link::callee).filter(proceeding::contains))) {
+            Stream<Expression.Call> calls = Stream.concat(
+                    graph.body(member).syntax().calls().stream()
+                            .filter(call -> call.name().equals(PROCEED)),
+                    links.from(member).stream()
+                            .filter(link -> proceeding.contains(link.callee()))
+                            .map(Links.Link::call));
+            if (calls.anyMatch(call -> new HandOffs(graph).isCertain(member, call))) {
+                return true;
             }
         }
+        return false;
     }
 
     /** Advice around a job itself runs before the lease is taken. */
     private boolean needsThread(PathStep step) {
-        return step.start().isEmpty() && step.reach().reliesOnLease() && !EntryPoints.of(graph).isJob(step.member())
+        return step.start().isEmpty()
+                && step.reach().reliesOnLease()
+                && !EntryPoints.of(graph).isJob(step.member())
                 && contexts.of(step.member()).stream().anyMatch(Contexts.Context::isFenced);
     }
 }

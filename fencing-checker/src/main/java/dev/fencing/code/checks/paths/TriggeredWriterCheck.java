@@ -212,7 +212,7 @@ public final class TriggeredWriterCheck {
     private static void report(PathStep write, Visit job, FileFindings findings) {
         TableName table = write.reach().table().name();
         String fix =
-                "Make this write in the job itself, on its thread. If a stale write does no harm, give the @NonJobWriter background = true.";
+                "Move this write into the job, under its @FencedJob and on its thread. If a stale write does no harm, give the @NonJobWriter background = true.";
         if (write.reach().table().hasEpochColumn()) {
             fix = "Make this write in the job itself, with a @FencedWrite method.";
         }

@@ -212,7 +212,7 @@ final class Triggers {
         if (graph.withOverridden(method).noneMatch(new SecondCallers(graph)::overridesLibrary)) {
             return Stream.empty();
         }
-        BareObjects objects = new BareObjects(graph);
+        BareObjects objects = BareObjects.of(graph);
         boolean isTask = JobCode.of(module).isTask(method);
         return objects.origins(method.className())
                 .flatMap(origin -> users(
@@ -222,10 +222,11 @@ final class Triggers {
     }
 
     private List<Trigger> ofStored(Mention closure) {
-        Stream<Trigger> users = users(
-                closure, ForeignFlow.calls(module, closure, Optional.empty(), this::isCarried), Kind.UNKNOWN_THREAD);
         // The paths through the callback's own member are judged as usual.
-        return Stream.concat(users, feeding(closure))
+        return users(
+                        closure,
+                        ForeignFlow.calls(module, closure, Optional.empty(), this::isCarried),
+                        Kind.UNKNOWN_THREAD)
                 .filter(each -> !each.member().equals(closure.member()))
                 .toList();
     }
@@ -244,11 +245,22 @@ final class Triggers {
                             && module.runTogether(each.in(), object.member().in()))
                     .map(job -> new Trigger(job, Optional.empty(), Kind.UNKNOWN_THREAD));
         }
-        return calls.get().stream()
-                .flatMap(each ->
-                        place(each, asTask)
-                                .map(kind -> new Trigger(each.member(), Optional.of(each.call()), kind))
-                                .stream());
+        List<Trigger> found = new ArrayList<>();
+        for (CallOperand each : calls.get()) {
+            Optional<Kind> kind = place(each, asTask);
+            kind.ifPresent(place -> found.add(new Trigger(each.member(), Optional.of(each.call()), place)));
+            if (kind.equals(Optional.of(Kind.UNKNOWN_THREAD))
+                    && !each.isReceiver()
+                    && !new HandOffs(graph).startsTask(each)
+                    && !isOfRequest(object.member())) {
+                feeding(graph.body(each.member()), each.call()).forEach(found::add);
+            }
+        }
+        return found.stream();
+    }
+
+    private boolean isOfRequest(Member member) {
+        return orm.scopes().of(member).stream().anyMatch(each -> each.inRequest() || each.start() == Start.REQUEST);
     }
 
     /**
@@ -279,25 +291,13 @@ final class Triggers {
     }
 
     /** After {@code sink.asFlux().subscribe(callback)} at startup, any use of that field may run the callback. */
-    private Stream<Trigger> feeding(Mention closure) {
-        TypedBody body = graph.body(closure.member());
-        Optional<Expression.Call> subscription = body.syntax()
-                .withUses(closure.at())
-                .flatMap(each -> body.syntax().consumer(each).stream())
-                .filter(call -> body.targets(call).isEmpty()
-                        && !Containers.isContainer(body.owner(call))
-                        && !new HandOffs(graph).changesThread(body, call))
-                .findFirst();
-        if (subscription.isEmpty()
-                || orm.scopes().of(closure.member()).stream()
-                        .anyMatch(each -> each.inRequest() || each.start() == Start.REQUEST)) {
-            return Stream.empty();
-        }
+    private Stream<Trigger> feeding(TypedBody body, Expression.Call subscription) {
         return body.syntax()
-                .chain(subscription.get())
+                .chain(subscription)
                 .flatMap(
                         each -> (each instanceof Expression.Call getter ? body.returnedField(getter) : body.field(each))
                                 .stream())
+                .filter(known -> !graph.isApplication(module.typeOf(known)))
                 .flatMap(new Usages(module)::aliases)
                 .map(use -> new Trigger(use.member(), Optional.of(use.at()), Kind.UNKNOWN_THREAD));
     }
