@@ -75,10 +75,17 @@ final class BareCalls {
     /** Returns the calls to which a registry, a field or a helper brings a bare object. */
     List<Found> carried() {
         List<Found> found = new ArrayList<>();
-        objects.origins(job.className()).forEach(origin -> follow(origin, true, found));
+        objects.origins(job.className())
+                .filter(origin -> !isInTest(origin))
+                .forEach(origin -> follow(origin, true, found));
         Stream.concat(objects.reflected(job.className()).filter(this::isCastToJobsType), objects.uninitialized())
                 .forEach(origin -> follow(origin, false, found));
         return found;
+    }
+
+    /** The command line may be given tests too. What they create is not in the application's registries. */
+    private static boolean isInTest(Mention origin) {
+        return origin.member().in().file().path().matches("(.*/)?src/test/(java|kotlin)/.*");
     }
 
     private void follow(Mention origin, boolean isOfJob, List<Found> found) {

@@ -5,6 +5,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Start;
@@ -73,12 +74,14 @@ public final class OtherDatabaseCheck {
 
     private final CallGraph graph;
     private final ProgramIndex module;
+    private final Contexts contexts;
     private final Paths paths;
     private @Nullable List<Found> found;
 
     public OtherDatabaseCheck(OrmAnalysis orm, Paths paths) {
         this.graph = orm.graph();
         this.module = graph.module();
+        this.contexts = orm.scopes();
         this.paths = paths;
     }
 
@@ -168,8 +171,13 @@ public final class OtherDatabaseCheck {
         return all;
     }
 
+    /** A cause in a jar, or in a module that is not checked, is reported at the job. */
     private boolean isInView(Cause cause) {
-        return module.files().stream().anyMatch(file -> file.path().equals(cause.file()));
+        return module.files().stream()
+                .filter(file -> file.path().equals(cause.file()))
+                .flatMap(file -> Known.in(file).stream())
+                .map(Member::initializers)
+                .anyMatch(contexts::isChecked);
     }
 
     /** The annotation of the job itself takes effect before the lease is taken. */

@@ -198,13 +198,13 @@ final class Triggers {
                 .noneMatch(each -> ManagedEntities.isWriteCallback(each) || ThreadTransactions.returnsEvents(each))) {
             return Stream.empty();
         }
-        String entity = module.methods().callee(callback).parameterTypes().stream()
+        String observed = module.methods().callee(callback).parameterTypes().stream()
                 .findFirst()
                 .orElse(callback.className());
         return calls(
                 SavingCalls.in(graph),
                 Kind.IN_PLACE,
-                (body, call) -> SavingCalls.saves(body, call) && graph.mayBe(entity, orm.savedType(body, call)));
+                (body, call) -> SavingCalls.saves(body, call) && graph.mayBe(observed, orm.savedType(body, call)));
     }
 
     /** A library runs the override of an object that it is given, as a thread does with {@code run}. */
