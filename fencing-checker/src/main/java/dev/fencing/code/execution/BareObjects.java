@@ -119,7 +119,7 @@ public final class BareObjects {
         if (!(value.at() instanceof Expression.Call call) || body.type(call).isContainer()) {
             return false;
         } else if (!body.targets(call).isEmpty()) {
-            return body.targets(call).stream().allMatch(each -> declaresBean(each) && returnsBeanToCallers(each));
+            return body.targets(call).stream().allMatch(each -> declaresBean(each) && !Components.runsAtEachCall(each));
         }
         String owner = body.owner(call);
         return call.name().equals("getClass")

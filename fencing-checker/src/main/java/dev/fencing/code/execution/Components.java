@@ -1,5 +1,8 @@
 package dev.fencing.code.execution;
 
+import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.library.ThreadTransactions;
@@ -58,6 +61,18 @@ public final class Components {
                 : given.stream()
                         .flatMap(each -> module.strings(each, bean.in()).stream())
                         .toList();
+    }
+
+    /** Whether Spring is known not to intercept the calls of a bean method, so that each makes a new object. */
+    public static boolean runsAtEachCall(Member bean) {
+        List<Annotation> onClass = bean.in().type().annotations();
+        if (SourceText.hasModifier(bean.in().file(), bean.method().span(), "static")
+                || onClass.stream().anyMatch(each -> Attribute.constants(each, "proxyBeanMethods").contains("false"))) {
+            return true;
+        }
+        // A class without an annotation may be the base of a configuration.
+        return Names.hasAnnotation(onClass, ThreadTransactions::declaresComponent)
+                && !Names.hasAnnotation(onClass, name -> SpringTransactions.interceptsBeanMethods(name, Set.of()));
     }
 
     /** Whether the sources declare any bean. If not, they call {@code NonJobWrite} themselves, and need no proxy. */

@@ -22,12 +22,11 @@ public final class Quartz {
     private Quartz() {}
 
     public static boolean isJob(String type) {
-        return JOB.matches(type);
+        return JOB.matches(type) || LibraryTypes.simple(type).equals("QuartzJobBean");
     }
 
     public static boolean runsJob(String method, List<String> parameters) {
-        return method.equals("execute")
-                && parameters.size() == 1
+        return (method.equals("execute") || method.equals("executeInternal")) && parameters.size() == 1
                 && LibraryTypes.simple(parameters.get(0)).equals("JobExecutionContext");
     }
 

@@ -100,18 +100,7 @@ final class BeanMethods {
 
     /** Whether a call of a bean method makes a second pool, because Spring does not intercept it. */
     boolean makesNewPool(Member method) {
-        if (!isPool(method) || !contains(method)) {
-            return false;
-        }
-        List<Annotation> onClass = method.in().type().annotations();
-        boolean isComponent =
-                Trees.hasAnnotation(onClass, "Component") && !Trees.hasAnnotation(onClass, "Configuration");
-        return isComponent
-                || Trees.hasAnnotation(onClass, "AutoConfiguration")
-                || SourceText.hasModifier(method.in().file(), method.method().span(), "static")
-                || onClass.stream()
-                        .anyMatch(each ->
-                                Attribute.constants(each, "proxyBeanMethods").contains("false"));
+        return isPool(method) && contains(method) && Components.runsAtEachCall(method);
     }
 
     private boolean areAlternatives(List<Member> beans) {
