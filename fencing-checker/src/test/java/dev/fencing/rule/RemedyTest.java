@@ -194,7 +194,7 @@ final class RemedyTest {
     @Test
     void copiedRowsKeepTheirEpoch() {
         assertThat(fix(postgresql, "INSERT INTO inventory (sku, quantity) SELECT sku, quantity FROM old_inventory;"))
-                .contains("Copy the source rows' epochs too, or stop the workers");
+                .contains("If the source rows have epochs, copy those too. Otherwise stop the workers");
     }
 
     @Test

@@ -51,6 +51,11 @@ public record ScriptedGuard(
                                 : "fencedout:awriteto");
     }
 
+    /** Whether a foreign key's action fires it. That is so except on MySQL and MariaDB, whose triggers have a block. */
+    public boolean seesCascades() {
+        return !definition.contains("foreachrowbegin");
+    }
+
     /** Whether another guard has the same name and table, whatever its definition. */
     public boolean isSameTrigger(ScriptedGuard other) {
         return table.matches(other.table) && name.name().equals(other.name.name());

@@ -7,12 +7,14 @@ import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.result.Exemptions;
 import dev.fencing.rule.result.PendingResult;
+import dev.fencing.sql.Tokens;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,10 +71,24 @@ public final class Allowances {
                 List<PendingResult> candidates = scope.statement()
                         .map(index -> range(byStatement, PendingResult::statement, index, index + 1))
                         .orElse(results);
-                applyOne(comment, scope, range(candidates, PendingResult::start, scope.from(), scope.to()));
+                Set<PendingResult> inScope =
+                        new LinkedHashSet<>(range(candidates, PendingResult::start, scope.from(), scope.to()));
+                scope.statement()
+                        .filter(index -> scope.equals(AllowanceScopes.Scope.of(index)))
+                        .ifPresent(index -> inScope.addAll(preparedFrom(index, results)));
+                applyOne(comment, scope, List.copyOf(inScope));
             });
         }
         return new Exemptions(allowed, replaced, findings);
+    }
+
+    /** The write in {@code SET @step = 'UPDATE …'} is reported there, but belongs to the statement that runs it. */
+    private List<PendingResult> preparedFrom(int statement, List<PendingResult> results) {
+        Tokens text = script.statements().get(statement).tokens();
+        return range(results, PendingResult::start, ParsedScript.start(text), ParsedScript.end(text)).stream()
+                .filter(each ->
+                        script.statements().get(each.statement()).tokens().isAny(0, "PREPARE", "EXECUTE"))
+                .toList();
     }
 
     private void applyOne(AllowanceComment comment, AllowanceScopes.Scope scope, List<PendingResult> inScope) {

@@ -98,6 +98,7 @@ record RowFenceRules(
         if (!matchesEqual
                 && write.write() instanceof Write.Update update
                 && update.writeScope().kind() == WriteScope.Kind.ROUTINE
+                && usual.advice().kind() != FixKind.ALLOW_WRITE
                 && write.target().epochColumn().isPresent()
                 && diagnostic.rule() == Rule.MissingEpochPredicate
                 && Repeats.areRefusedBy(table)) {

@@ -111,6 +111,14 @@ public final class IndirectWrites {
         return reached;
     }
 
+    /** Returns a copy that follows only triggers and rules. */
+    public IndirectWrites withoutForeignKeys() {
+        Map<String, Set<Reaction>> kept = new HashMap<>();
+        reactions.forEach((table, all) -> kept.put(table, new LinkedHashSet<>(all)));
+        kept.values().forEach(each -> each.removeIf(Reaction::isForeignKey));
+        return new IndirectWrites(kept, kept, links);
+    }
+
     /** Whether no other table leads to a fenced one. */
     public boolean isEmpty() {
         return first.isEmpty();

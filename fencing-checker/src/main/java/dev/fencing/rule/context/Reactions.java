@@ -38,7 +38,8 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
             List<Modification> effects,
             List<FencedTable> fenced,
             String source,
-            String name) {}
+            String name,
+            boolean isForeignKey) {}
 
     List<Reaction> all() {
         List<Reaction> all = new ArrayList<>();
@@ -73,12 +74,13 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
                     List.of(effect),
                     fenced,
                     source(key),
-                    name));
+                    name,
+                    true));
         }
         if (key.onUpdate() != ForeignKey.Action.REFUSE) {
             Modification cause = Modification.update(referenced(key), true);
             into.add(new Reaction(
-                    key.parent(), List.of(cause), child.name(), List.of(update), fenced, source(key), name));
+                    key.parent(), List.of(cause), child.name(), List.of(update), fenced, source(key), name, true));
         }
     }
 
@@ -111,7 +113,8 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
                 Modification.of(toTable),
                 withoutEpoch(resolver.written(target.table(), schema).stream().map(WrittenTable::declared)),
                 source(write),
-                (trigger.kind() == Definition.Kind.RULE ? "the rule " : "the trigger ") + trigger.name()));
+                (trigger.kind() == Definition.Kind.RULE ? "the rule " : "the trigger ") + trigger.name(),
+                false));
     }
 
     /** Reads the events before the body, as in {@code AFTER INSERT OR UPDATE OF state ON t}. */

@@ -58,7 +58,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
                     .orElseGet(() -> withAdditions(
                             diagnostic, renamed.epochColumn(), Additions.to(write, renamed, verdict, origin, wording)));
         }
-        return withoutClaim(table.name())
+        return withoutClaim(table.name(), true)
                 .map(diagnostic::withAdvice)
                 .or(() -> withVerifiedFix(diagnostic, Fixes.of(write, renamed, verdict, origin, dialect()), isFenced))
                 .or(() -> withoutOr(diagnostic, renamed.epochColumn(), Fixes.operator(table))
@@ -82,7 +82,9 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             Predicate<Write.ToTable> isSound) {
         String also = statusTest.map(test -> " AND " + qualified(test)).orElse("");
         if (ClaimWrites.discardsRows(write)) {
-            return withoutClaim(table.name()).map(diagnostic::withFurtherStep).orElse(diagnostic);
+            return withoutClaim(table.name(), true)
+                    .map(diagnostic::withFurtherStep)
+                    .orElse(diagnostic);
         }
         if (!isClaim && step.hasParameters() && ClaimWrites.isByNonHolder(table, write)) {
             return diagnostic;
@@ -101,7 +103,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
         // parameters.
         return isClaim
                 ? corrected.get().orElse(diagnostic)
-                : withoutClaim(table.name())
+                : withoutClaim(table.name(), true)
                         .map(diagnostic::withAdvice)
                         .or(corrected)
                         .or(() -> withoutOr(diagnostic, table.epochColumn(), "="))
@@ -148,14 +150,20 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
      * is told to stop the workers, and a stored routine to take the epoch as a parameter.
      */
     public Diagnostic adapt(Diagnostic diagnostic, TableName table) {
-        return withoutClaim(table).map(diagnostic::withAdvice).orElseGet(() -> withEpochParameter(diagnostic));
+        return withoutClaim(table, false).map(diagnostic::withAdvice).orElseGet(() -> withEpochParameter(diagnostic));
     }
 
     /** Returns the advice for a script or migration that cannot receive an epoch, and so needs an allowance. */
-    private Optional<Advice> withoutClaim(TableName table) {
-        return write.writeScope().kind() == WriteScope.Kind.SCRIPT && !origin.canBindEpoch(step.hasParameters())
-                ? Optional.of(Messages.withoutClaim(origin, table, write))
-                : Optional.empty();
+    private Optional<Advice> withoutClaim(TableName table, boolean hasEpochs) {
+        // MySQL has no DO block, so a conditional step is a PREPARE of one of two strings.
+        boolean isPrepared = step.prepares().isPresent();
+        boolean hasParameters = isPrepared ? write.at().has(TokenKind.PARAMETER) : step.hasParameters();
+        if ((write.writeScope().kind() != WriteScope.Kind.SCRIPT && !isPrepared)
+                || origin.canBindEpoch(hasParameters)) {
+            return Optional.empty();
+        }
+        boolean copiesRows = write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Query;
+        return Optional.of(Messages.withoutClaim(origin, table, hasEpochs && copiesRows));
     }
 
     /** Writes the epoch in the instructions as a parameter of the enclosing routine, or as a MyBatis parameter. */

@@ -312,12 +312,15 @@ public final class Messages {
                 .keyed("cascade", truncated);
     }
 
-    /** Returns the advice for a write in a script or migration, whose caller has no claim. */
-    public static Advice withoutClaim(SqlOrigin origin, TableName table, Write write) {
+    /**
+     * Returns the advice for a write in a script or migration, whose caller has no claim.
+     *
+     * @param copiesEpochs whether the write would be correct if it took each row's epoch from its source
+     */
+    public static Advice withoutClaim(SqlOrigin origin, TableName table, boolean copiesEpochs) {
         boolean migration = origin instanceof SqlOrigin.Migration;
-        boolean copiesRows = write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Query;
-        return Advice.of((copiesRows
-                                ? "Copy the source rows' epochs too, or stop"
+        return Advice.of((copiesEpochs
+                                ? "If the source rows have epochs, copy those too. Otherwise stop"
                                 : "A " + (migration ? "migration" : "script") + " has no fencing token. Stop")
                         + " the workers that write "
                         + table

@@ -15,7 +15,9 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -179,6 +181,16 @@ public final class ParsedScript {
             return System.identityHashCode(this);
         }
 
+        /** Returns the name that a {@code PREPARE} gives its statement, in lower case. */
+        public Optional<String> prepares() {
+            return nameAfter("PREPARE");
+        }
+
+        /** Returns the name of the prepared statement that an {@code EXECUTE} runs, in lower case. */
+        public Optional<String> executes() {
+            return nameAfter("EXECUTE");
+        }
+
         /** Returns the routines, triggers and rules that the statement defines. Their writes run later. */
         public List<SchemaChange.Define> defines() {
             List<SchemaChange.Define> defines = new ArrayList<>();
@@ -188,6 +200,13 @@ public final class ParsedScript {
                 }
             }
             return defines;
+        }
+
+        private Optional<String> nameAfter(String verb) {
+            Tokens tokens = statement.tokens();
+            return tokens.size() > 1 && tokens.is(0, verb)
+                    ? Optional.of(tokens.get(1).value().toLowerCase(Locale.ROOT))
+                    : Optional.empty();
         }
     }
 }

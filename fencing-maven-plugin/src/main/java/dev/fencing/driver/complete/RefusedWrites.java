@@ -136,7 +136,7 @@ public record RefusedWrites(
                 .filter(same ->
                         same.stream().anyMatch(each -> finding.start() < Math.max(each.start() + 1, each.end())))
                 .map(same -> "The guards would still refuse it. " + Refused.remedy(same, false))
-                .map(step -> finding.withFix(FixKind.OTHER, allowance.and(Fix.Caller.ANY, step)))
+                .map(step -> finding.withFix(FixKind.ALLOW_WRITE, allowance.and(Fix.Caller.ANY, step)))
                 .orElse(finding);
     }
 

@@ -49,6 +49,7 @@ public final class GuardedRuns {
         this.inputs = inputs;
         this.javaWrites = javaWrites;
         this.tables = GuardedSession.Tables.of(declarations, schema);
+        names.addAll(tables.indirect().names());
         this.relevant = TableNamePrefilter.forNames(names);
     }
 

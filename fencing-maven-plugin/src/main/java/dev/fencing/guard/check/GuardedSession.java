@@ -7,6 +7,8 @@ import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.guard.check.Refused.Runner;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.IndirectWrites;
+import dev.fencing.rule.context.Modification;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.context.WrittenTable;
 import dev.fencing.rule.message.WriteKindNames;
@@ -16,15 +18,19 @@ import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -32,14 +38,24 @@ import java.util.stream.Collectors;
 public final class GuardedSession {
 
     /** The declared tables, and the names through which they can be written. */
-    record Tables(Map<TableName, GuardedTable> guarded, TableResolver resolver, Schema schema) {
+    record Tables(
+            Map<TableName, GuardedTable> guarded,
+            TableResolver resolver,
+            Schema schema,
+            IndirectWrites indirect,
+            IndirectWrites triggered) {
 
         static Tables of(Declarations declarations, Schema schema) {
+            DeclaredTables declared = new DeclaredTables(declarations);
+            TableResolver resolver = new TableResolver(declared, List.of(), schema);
+            IndirectWrites indirect = IndirectWrites.in(schema, declared, resolver);
             return new Tables(
                     GuardedTable.of(declarations).stream()
                             .collect(Collectors.toMap(GuardedTable::name, Function.identity())),
-                    new TableResolver(new DeclaredTables(declarations), List.of(), schema),
-                    schema);
+                    resolver,
+                    schema,
+                    indirect,
+                    indirect.withoutForeignKeys());
         }
 
         List<GuardedTable> written(TableName name) {
@@ -54,6 +70,7 @@ public final class GuardedSession {
     private final Runner runner;
     private final SessionMarks marks;
     private final List<Refused> refused = new ArrayList<>();
+    private final Map<String, List<Write>> prepared = new HashMap<>();
     private GuardState guards;
 
     GuardedSession(Tables tables, GuardState guards, Runner runner) {
@@ -83,8 +100,14 @@ public final class GuardedSession {
                 int before = Math.max(read, offsetIn(statement, ParsedScript.start(write.at())));
                 marks.read(statement, read, before);
                 read = before;
-                check(write, script.path());
+                if (write.writeScope().kind() == WriteScope.Kind.SCRIPT
+                        && step.prepares().isEmpty()) {
+                    check(write, script.path(), false);
+                }
             }
+            // The guards see the marks that are set when a prepared statement is executed.
+            step.prepares().ifPresent(name -> prepared.put(name, step.writes()));
+            step.executes().map(prepared::get).orElse(List.of()).forEach(write -> check(write, script.path(), true));
             if (setsMarks) {
                 marks.read(statement, read, statement.end());
             }
@@ -121,19 +144,19 @@ public final class GuardedSession {
                                 Refusal.UNMARKED,
                                 Runner.JAVA,
                                 guard.function().isPresent(),
-                                observes(table))));
+                                observes(table),
+                                false)));
             }
         }
     }
 
-    private void check(Write any, String path) {
-        if (!(any instanceof Write.ToTable write)
-                || write.writeScope().kind() != WriteScope.Kind.SCRIPT
-                || !(write.target().name() instanceof Target.Name.Known known)) {
+    private void check(Write any, String path, boolean isPrepared) {
+        if (!(any instanceof Write.ToTable write) || !(write.target().name() instanceof Target.Name.Known known)) {
+
             return;
         }
         Tokens at = write.at();
-        for (GuardedTable table : tables.written(known.table())) {
+        for (GuardedTable table : reached(write, known.table())) {
             guardOf(table).ifPresent(guard -> {
                 boolean postgreSql = guard.function().isPresent();
                 Refusal.of(write, table, postgreSql, marks)
@@ -148,9 +171,28 @@ public final class GuardedSession {
                                 refusal,
                                 runner,
                                 postgreSql,
-                                observes(table))));
+                                observes(table),
+                                isPrepared)));
             });
         }
+    }
+
+    /** Returns the tables whose guards a write fires, also through foreign keys and triggers. */
+    private Set<GuardedTable> reached(Write.ToTable write, TableName target) {
+        Set<GuardedTable> reached = new LinkedHashSet<>(tables.written(target));
+        if (write.at().is(0, "TRUNCATE") && write.at().hasAny("CASCADE")) {
+            tables.schema().referringTo(target).forEach(child -> reached.addAll(tables.written(child.name())));
+        }
+        List<Modification> changes = Modification.of(write);
+        for (FencedTable child : tables.indirect().of(target, changes).keySet()) {
+            for (GuardedTable table : tables.written(child.name())) {
+                if (guardOf(table).filter(ScriptedGuard::seesCascades).isPresent()
+                        || tables.triggered().of(target, changes).containsKey(child)) {
+                    reached.add(table);
+                }
+            }
+        }
+        return reached;
     }
 
     /** Returns a trigger of the table, unless one of them is disabled: then a repair is under way. */

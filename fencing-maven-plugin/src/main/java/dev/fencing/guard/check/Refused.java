@@ -14,6 +14,7 @@ import java.util.Optional;
  *
  * @param postgreSql whether these are PostgreSQL's guards; the other databases share one syntax
  * @param observed whether the guards only observe so far
+ * @param prepared whether the write runs at a later {@code EXECUTE}
  */
 public record Refused(
         String path,
@@ -25,7 +26,8 @@ public record Refused(
         Refusal refusal,
         Runner runner,
         boolean postgreSql,
-        boolean observed) {
+        boolean observed,
+        boolean prepared) {
 
     /** What runs a statement, which decides where the lines go and whether there is a transaction. */
     enum Runner {
@@ -88,7 +90,7 @@ public record Refused(
         return switch (refusal) {
             case UNMARKED -> marking();
             case TRUNCATE ->
-                "On PostgreSQL, write DELETE FROM " + table + " instead, because nobody may truncate a guarded table.\n"
+                "On PostgreSQL, use DELETE instead, because nobody may truncate a guarded table, even by a cascade.\n"
                         + marking();
             case EPOCH ->
                 "Leave the epoch of " + table + " unchanged, or remove the guards for the repair: see "
@@ -97,11 +99,10 @@ public record Refused(
     }
 
     private String marking() {
+        // Unlike a SELECT of set_config, SET is also valid inside a DO block.
         String before = !postgreSql
                 ? "SET @fencing_non_job = 1"
-                : runner.isTransactional()
-                        ? "SELECT set_config('fencing.non_job', 'on', true)"
-                        : "SET fencing.non_job = 'on'";
+                : runner.isTransactional() ? "SET LOCAL fencing.non_job = 'on'" : "SET fencing.non_job = 'on'";
         Optional<String> after = postgreSql
                 ? Optional.of("RESET fencing.non_job").filter(any -> !runner.isTransactional())
                 : Optional.of("SET @fencing_non_job = NULL");
@@ -111,7 +112,8 @@ public record Refused(
                         ? "add this to the changeSet before the write and its comments"
                         : "add this before the write and its comments";
         return "On " + (postgreSql ? "PostgreSQL" : "MySQL, MariaDB and H2") + ", " + where + ":\n    " + line(before)
-                + after.map(sql -> "\nand this after the write:\n    " + line(sql))
+                + after.map(sql ->
+                                "\nand this after " + (prepared ? "its EXECUTE" : "the write") + ":\n    " + line(sql))
                         .orElse("");
     }
 
