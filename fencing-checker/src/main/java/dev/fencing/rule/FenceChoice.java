@@ -9,13 +9,24 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Puts {@code Fence.TRANSACTION}, or {@code requestsMayWrite}, before the fix of one finding for each table. It is
- * applied after the baseline, so that the user sees that finding. This type is internal.
+ * Puts {@code Fence.TRANSACTION}, or {@code requestsMayWrite}, before the fix of one finding for each table. The
+ * table's other findings follow that plan. It is applied after the baseline, so that the user sees that finding. This
+ * type is internal.
  */
 public final class FenceChoice {
 
     /** The line after which the finding's own fix follows. */
     public static final String SECOND_WAY = "Or, with the epoch predicate:";
+
+    /** The rules whose fixes serve only the epoch predicate. */
+    private static final Set<Rule> OF_PREDICATE = Set.of(
+            Rule.EpochColumnMissing,
+            Rule.EpochColumnNullable,
+            Rule.MissingEpochPredicate,
+            Rule.EpochNotAdvanced,
+            Rule.MutableFencedEntity,
+            Rule.IndirectWrite,
+            Rule.UnfencedInsert);
 
     private final Map<String, String> steps = new HashMap<>();
     private final Set<String> withPredicate = new HashSet<>();
@@ -55,9 +66,29 @@ public final class FenceChoice {
             return guarded.contains(table) || !isChosen(table, finding) ? finding : admittingRequests(table, finding);
         }
         String first = steps.get(table);
-        if (first == null || withPredicate.contains(table) || !concerns(finding) || !isChosen(table, finding)) {
+        if (first == null || withPredicate.contains(table)) {
             return finding;
+        } else if (concerns(finding) && isChosen(table, finding)) {
+            return leadingWith(first, finding);
         }
+        // The finding with the steps may be shown later, or be in the baseline, so this text does not refer to it.
+        return dependsOnFence(finding)
+                ? leadingWith(
+                        "First declare " + table
+                                + " with Fence.TRANSACTION, which needs no epoch column, and check again.",
+                        finding)
+                : finding;
+    }
+
+    private static boolean dependsOnFence(Finding finding) {
+        if (finding.fixKind() == FixKind.ALLOW_WRITE) {
+            // A migration needs its allowance under either fence.
+            return false;
+        }
+        return finding.rule() == Rule.UnfencedWrite || OF_PREDICATE.contains(finding.rule());
+    }
+
+    private static Finding leadingWith(String first, Finding finding) {
         // An IDE must not apply the second way as if it were the only one.
         return finding.advising(first
                         + finding.remedy()
