@@ -10,6 +10,7 @@ import dev.fencing.code.checks.Focus;
 import dev.fencing.code.checks.ProgramContext;
 import dev.fencing.code.checks.ProgramWrites;
 import dev.fencing.code.checks.advice.FenceAdvice;
+import dev.fencing.code.checks.advice.LeaseKeys;
 import dev.fencing.code.checks.assumed.AssumptionCheck;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
 import dev.fencing.code.checks.claims.EpochAdvice;
@@ -179,6 +180,7 @@ public final class JavaChecker {
         this.paths =
                 new Paths(orm, new OrmRules(orm), writes::writesOf, writes::writing, writes::allows, checkedWrites);
 
+        LeaseKeys.of(orm.graph()).use(orm, paths, new MethodWrites(declaredSql, summaries));
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         JobStartCheck jobStarts = new JobStartCheck(orm, paths, new MethodWrites(declaredSql, summaries));

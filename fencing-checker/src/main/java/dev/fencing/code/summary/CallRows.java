@@ -37,10 +37,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds the row that a call writes or looks for, in terms of the calling method's variables. */
-record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, List<SqlUse>> declared) {
+public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, List<SqlUse>> declared) {
 
     /** The rows of a table with these values. A value that is not known is empty. */
-    record Row(TableName table, Map<String, Optional<KeyValue>> key) {
+    public record Row(TableName table, Map<String, Optional<KeyValue>> key) {
         Row at(TypedBody caller, Expression.Call call, TypedBody callee) {
             Map<String, Optional<KeyValue>> passed = new HashMap<>();
             key.forEach((column, value) -> passed.put(column, value.flatMap(each -> each.at(caller, call, callee))));
@@ -59,6 +59,11 @@ record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, Lis
 
     /** A statement, with the method whose variables are bound to it. */
     private record Bound(Member member, SqlUse use, ParsedSql sql) {}
+
+    /** Returns the values by which one of a method's own statements selects its rows. */
+    public Row selected(Member member, SqlUse use, ParsedSql sql, SelectedRows rows) {
+        return row(rows, new Bound(member, use, sql));
+    }
 
     /** Returns the row whose refusal a call reports, if there is only one. */
     Optional<Row> written(MethodState body, Expression.Call call, Set<Member> visited) {

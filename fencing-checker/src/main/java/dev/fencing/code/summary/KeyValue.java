@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param variable the local variable or parameter; empty for a literal
  * @param path the fields that lead from it to the value, or the literal
  */
-record KeyValue(Optional<LocalVariable> variable, String path) {
+public record KeyValue(Optional<LocalVariable> variable, String path) {
 
     static KeyValue literal(String text) {
         return new KeyValue(Optional.empty(), text);
@@ -25,7 +25,7 @@ record KeyValue(Optional<LocalVariable> variable, String path) {
         return new KeyValue(Optional.of(variable), "");
     }
 
-    static Optional<KeyValue> of(TypedBody body, Expression value) {
+    public static Optional<KeyValue> of(TypedBody body, Expression value) {
         Optional<LocalVariable> variable = body.syntax().variable(value);
         if (variable.isPresent()) {
             return variable.map(KeyValue::of);
@@ -72,7 +72,7 @@ record KeyValue(Optional<LocalVariable> variable, String path) {
                                         .isPresent()));
     }
 
-    private KeyValue then(String fields) {
+    public KeyValue then(String fields) {
         return new KeyValue(variable, path + fields);
     }
 }

@@ -82,7 +82,7 @@ public record KeyedRow(ClaimTable table, boolean isInsert, List<Part> key) {
                         delete.condition().parts());
     }
 
-    private static Map<String, Term> inserted(Write write) {
+    static Map<String, Term> inserted(Write write) {
         Map<String, Term> values = new HashMap<>();
         if (write instanceof Write.Insert insert) {
             InsertProof.rows(insert.source())

@@ -3,6 +3,7 @@ package dev.fencing.rule.check;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.proof.claim.ClaimOutput;
+import dev.fencing.proof.fence.InsertProof;
 import dev.fencing.proof.fence.JobRowCheck;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.TokenKind;
@@ -17,8 +18,11 @@ import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The rows that a statement selects by equalities, as {@code WHERE shop = ? AND sku = ?} does.
@@ -26,6 +30,8 @@ import java.util.Optional;
  * @param values the parameter or literal that each column must equal
  */
 public record SelectedRows(TableName table, Map<String, Term> values) {
+
+    private static final Pattern CONFLICT = Pattern.compile("\\bon\\s++conflict\\s*+\\(([\\w\\s,]++)\\)");
 
     /**
      * A query that finds every row with these values, because it has no other condition.
@@ -48,6 +54,19 @@ public record SelectedRows(TableName table, Map<String, Term> values) {
                         JobRowCheck.required(
                                 change.target().alias().orElse(table.name()),
                                 conjuncts(change.condition().parts()))));
+    }
+
+    /** For an insert of one row. An upsert selects its row only by the columns that its {@code ON CONFLICT} names. */
+    public static Optional<SelectedRows> ofInsert(Write.Insert insert) {
+        if (InsertProof.rows(insert.source()).filter(rows -> rows.size() == 1).isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, Term> values = KeyedRow.inserted(insert);
+        if (insert.onExisting() instanceof Write.OnExisting.Upsert) {
+            Matcher key = CONFLICT.matcher(insert.at().asWritten().toLowerCase(Locale.ROOT));
+            values.keySet().retainAll(key.find() ? List.of(key.group(1).split("[\\s,]+", -1)) : List.of());
+        }
+        return Target.tableOf(insert).map(table -> new SelectedRows(table, values));
     }
 
     /** Returns the name and the position of a parameter. */

@@ -48,7 +48,6 @@ import java.util.stream.Stream;
  */
 public record FenceAdvice(CallGraph graph, Declarations declarations, Function<Callee, List<ParsedSql>> declaredSql) {
 
-    private static final int LISTED_JOBS = 3;
     private static final String SET_UP =
             "Add fencing-runtime-core, and run mvn fencing:migration -Dfencing.guardMode=none.";
 
@@ -94,16 +93,23 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
         }
         List<String> lines = new ArrayList<>(List.of("Declare " + declaration(table)
                 + ", if that table is in the job's database. Its writes can then stay as they are."));
-        jobs.stream()
+        JobAdvice advice = new JobAdvice(graph);
+        List<Member> unfenced = jobs.stream()
                 .filter(job -> new FencedJobMethods(graph).annotation(job).isEmpty())
-                .map(job -> annotate(job, callers))
-                .distinct()
-                .limit(LISTED_JOBS)
-                .forEach(lines::add);
-        if (!new JobAdvice(graph).hasFencedJob()) {
+                .toList();
+        // Each job needs its own explanation, so the others are left to the next check.
+        Optional<Member> first =
+                unfenced.stream().filter(job -> takesAnnotation(job, callers)).findFirst();
+        if (!unfenced.isEmpty()) {
+            lines.add(first.map(job -> advice.annotate(job) + advice.consequence(job))
+                    .orElse("The next check says where to add @FencedJob."));
+        }
+        if (!advice.hasFencedJob()) {
             lines.add(SET_UP);
         }
-        return Optional.of(String.join("\n", lines));
+        return Optional.of(String.join("\n", lines)
+                + first.map(job -> advice.withoutLease(job, List.of(table.name().toString())))
+                        .orElse(""));
     }
 
     private String declaration(FencedTable table) {
@@ -113,20 +119,14 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
     }
 
     /** Under the new fence, the check follows the paths, and finds the right method in the harder cases too. */
-    private String annotate(Member job, Set<Member> callers) {
-        JobAdvice advice = new JobAdvice(graph);
+    private boolean takesAnnotation(Member job, Set<Member> callers) {
         boolean dispatches = Links.of(graph).from(job).stream()
                 .anyMatch(link -> callers.contains(link.callee())
                         && new Dispatch(graph).runsJob(job, job, link.call(), link.callee()));
-        if (dispatches
-                || advice.hasDeferredResult(job)
-                || !new FencedJobMethods(graph).canBeProxied(job)
-                || graph.module().hasSupertype(job.className(), BackgroundWork::refusesProxy)) {
-            return "The next check says where to add @FencedJob.";
-        }
-        boolean listens = JobCode.of(graph.module()).calledAs(job).equals(Optional.of(JobCode.Kind.LISTENER));
-        return "Annotate " + PathMessages.name(job) + " with "
-                + (listens ? advice.forListener(job) : advice.annotation(job)) + ".";
+        return !dispatches
+                && !new JobAdvice(graph).hasDeferredResult(job)
+                && new FencedJobMethods(graph).canBeProxied(job)
+                && !graph.module().hasSupertype(job.className(), BackgroundWork::refusesProxy);
     }
 
     private boolean isSpringJob(Member member) {

@@ -2,7 +2,9 @@ package dev.fencing.code.checks.advice;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.resolve.Member;
@@ -47,6 +49,11 @@ public final class Initiators {
         return of(member).equals(Set.of(kind));
     }
 
+    /** Whether a request calls a method, even if that is a job. */
+    boolean isCalledByRequest(Member member) {
+        return callers(member).stream().anyMatch(site -> of(site.caller()).contains(Kind.REQUEST));
+    }
+
     /** Whether every chain of callers leads to a request, or to a non-job writer of the table. */
     boolean areNoJobs(Member start, TableName table) {
         Roles roles = new Roles(graph.module());
@@ -56,7 +63,7 @@ public final class Initiators {
                     || areOnly(Kind.REQUEST, member)) {
                 continue;
             }
-            List<CallGraph.Site> callers = graph.callers(member);
+            List<CallGraph.Site> callers = callers(member);
             if (roles.isJob(member)
                     || callers.isEmpty()
                     || callers.stream().anyMatch(site -> JobCode.covers(graph, site.caller(), site.call()))) {
@@ -79,10 +86,10 @@ public final class Initiators {
             if (jobs.of(member).isPresent()) {
                 found.add(jobs.hasClaim(member) ? Kind.WORKER : Kind.OTHER);
                 continue;
-            } else if (isHandler || graph.callers(member).isEmpty()) {
+            } else if (isHandler || callers(member).isEmpty()) {
                 found.add(isHandler ? Kind.REQUEST : Kind.OTHER);
             }
-            for (CallGraph.Site site : graph.callers(member)) {
+            for (CallGraph.Site site : callers(member)) {
                 if (JobCode.covers(graph, site.caller(), site.call())) {
                     found.add(jobs.holdsClaimAt(site.caller(), site.call()) ? Kind.WORKER : Kind.OTHER);
                 } else {
@@ -91,5 +98,14 @@ public final class Initiators {
             }
         }
         return found;
+    }
+
+    /** Whoever publishes an event runs its listeners. */
+    private List<CallGraph.Site> callers(Member member) {
+        return FrameworkCalls.of(graph).isListener(member)
+                ? Links.of(graph).to(member).stream()
+                        .map(link -> new CallGraph.Site(link.caller(), link.call()))
+                        .toList()
+                : graph.callers(member);
     }
 }

@@ -2,20 +2,21 @@ package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.FencedJobMethods;
+import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.message.Language;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Writes the {@code @FencedJob} that a fix suggests, so that following the fix skips no call with work of its own. */
+/** Writes the {@code @FencedJob} that a fix suggests, and says what that changes about who runs the work. */
 public record JobAdvice(CallGraph graph) {
 
     static final String WITHOUT_SPRING = "Take a lease with NamedLeases.runIfFree, and do the work inside"
@@ -25,16 +26,22 @@ public record JobAdvice(CallGraph graph) {
     /** The expression that gives a {@code @FencedJob} its epoch. */
     public static final String CURRENT_EPOCH = "CurrentJob.execution().orElseThrow().token().epoch()";
 
+    static final String ONE_INSTANCE = " Only one instance then runs it.";
+    static final String ALL_CONSUMERS = " All consumers then take turns.";
+    static final String ALL_CALLS = " All calls then take turns.";
+
     private static final String SET_UP =
             "Your first @FencedJob needs fencing-runtime-core, fencing.runtime.shared-counter=job_epoch, and the lease table from mvn fencing:migration -Dfencing.guardMode=none.";
 
-    /** Returns how a scheduled method or a listener without a claim gets an epoch. */
-    public String takeLease(Member start, boolean isListener) {
+    /** Returns how a timer, a listener or an asynchronous method without a claim gets an epoch. */
+    public String takeLease(Member start) {
         if (SpringPresence.of(graph).isAbsent(start)) {
             return "Take a lease with NamedLeases.runIfFree, and pass execution.token().epoch().";
         }
-        return "Annotate " + PathMessages.name(start) + " with " + (isListener ? forListener(start) : annotation(start))
-                + ", and pass " + CURRENT_EPOCH + "." + changeResult(start) + setUp();
+        return "Annotate " + PathMessages.name(start) + " with " + annotation(start) + ", and pass " + CURRENT_EPOCH
+                + "." + changeResult(start) + consequence(start)
+                + (new PathMessages(graph).isAsynchronous(start) && takesData(start) ? HandOffAdvice.READ_AGAIN : "")
+                + setUp();
     }
 
     /** Returns what a program without a fenced job lacks, on a new line. */
@@ -46,16 +53,64 @@ public record JobAdvice(CallGraph graph) {
         return graph.inFilesWith("FencedJob").anyMatch(new FencedJobMethods(graph)::isJob);
     }
 
+    /** Returns the step that gives a method its lease. */
+    String annotate(Member member) {
+        return "Annotate " + PathMessages.name(member) + " with " + annotation(member) + "." + changeResult(member);
+    }
+
     /** Returns the annotation for the method itself. */
     String annotation(Member member) {
         // A skipped run has no result to return.
-        String ifTaken = takesData(member) ? "WAIT" : member.method().isVoid() ? "" : "THROW";
         return annotation(
-                lease(member)
-                        + (isHandler(member) || lockName(member).isPresent()
-                                ? ""
-                                : nameSuffix(member).orElse("")),
-                ifTaken);
+                lease(member) + key(member),
+                waits(member) ? "WAIT" : member.method().isVoid() ? "" : "THROW");
+    }
+
+    /** Returns what that annotation changes, after a space. */
+    String consequence(Member member) {
+        if (waits(member)) {
+            return !key(member).isEmpty()
+                    ? " Calls with one key then take turns."
+                    : listens(member) ? ALL_CONSUMERS : ALL_CALLS;
+        } else if (!member.method().isVoid()) {
+            return " An overlapping call then throws.";
+        }
+        return Initiators.of(graph).isCalledByRequest(member)
+                ? " Overlapping calls are then skipped, even that of a request, which still answers with success."
+                : ONE_INSTANCE;
+    }
+
+    /** Returns the alternative for work that a lease may harm, on a new line. It needs {@code Fence.TRANSACTION}. */
+    String withoutLease(Member member, List<String> tables) {
+        if (waits(member) && !(listens(member) && LeaseKeys.of(graph).onlyInserts(member))) {
+            return "";
+        }
+        return "\nOr, "
+                + (waits(member)
+                        ? "because it only inserts"
+                        : "if each instance must run it, as for data in memory or SKIP LOCKED")
+                + ", give " + PathMessages.name(member) + " "
+                + PathMessages.language(member).nonJobWriter(tables, true)
+                + ". A stale run can then write; see 'explain scheduled-jobs'.";
+    }
+
+    /** Whether a skipped call would lose work that no other run does, such as a message or a task. */
+    private boolean waits(Member member) {
+        // A prototype bean has its arguments in its fields.
+        boolean isTask = JobCode.of(graph.module()).calledAs(member).isEmpty()
+                && (new PathMessages(graph).isAsynchronous(member)
+                        || Trees.hasAnnotation(member.in().type().annotations(), "Scope"));
+        return takesData(member) || listens(member) || isTask;
+    }
+
+    private boolean listens(Member member) {
+        return JobCode.of(graph.module()).calledAs(member).equals(Optional.of(JobCode.Kind.LISTENER));
+    }
+
+    private String key(Member member) {
+        return !takesData(member) || isHandler(member) || lockName(member).isPresent()
+                ? ""
+                : LeaseKeys.of(graph).suffix(member);
     }
 
     /** A dispatcher passes its handlers an optional setting, and a name with a null in it fails the call. */
@@ -65,8 +120,8 @@ public record JobAdvice(CallGraph graph) {
                         each.in().type().name(), each.method().name()));
     }
 
-    /** Returns the annotation for a listener, which must wait, because a skipped call acknowledges its message. */
-    String forListener(Member member) {
+    /** Returns an annotation with which all calls take turns, and none is skipped. */
+    String takingTurns(Member member) {
         return annotation(lease(member), "WAIT");
     }
 
@@ -79,9 +134,9 @@ public record JobAdvice(CallGraph graph) {
     String moveOneUnit(Member member) {
         String move = "Move one unit of the work to a method of another bean with ";
         return graph.body(member).syntax().calls().stream().anyMatch(call -> BackgroundWork.takesItem(call.name()))
-                ? move + annotation(lease(member) + "-#{#item.id}", "WAIT") + ", where item is its parameter."
-                : move + forLauncher(member)
-                        + ". If each call has an item of its own, end the name with its id, such as -#{#item.id}.";
+                ? move + takingTurns(member) + "." + ALL_CALLS
+                : move + forLauncher(member) + "." + ONE_INSTANCE
+                        + " If each call has work of its own, add ifTaken = FencedJob.IfTaken.WAIT.";
     }
 
     /** Whether the method returns a future, a stream or the like, which a job may not. */
@@ -102,12 +157,9 @@ public record JobAdvice(CallGraph graph) {
         return member.method().parameters().stream().anyMatch(parameter -> isData(parameter, member));
     }
 
-    /** Returns the end of a name that tells the method's calls apart, if a parameter identifies their work. */
+    /** Returns the end of a name that tells the method's calls apart, if its arguments select the written rows. */
     public Optional<String> nameSuffix(Member member) {
-        return member.method().parameters().stream()
-                .filter(parameter -> isData(parameter, member) && canName(parameter, member))
-                .findFirst()
-                .map(parameter -> "-#{#" + parameter.name() + (hasId(parameter, member) ? ".id" : "") + "}");
+        return Optional.of(key(member)).filter(key -> !key.isEmpty());
     }
 
     private boolean isData(Parameter parameter, Member member) {
@@ -116,23 +168,6 @@ public record JobAdvice(CallGraph graph) {
                 && (parameter.many() || type.endsWith("[]"))
                 && Names.simple(type).startsWith("String");
         return !isCommandLine && !BackgroundWork.describesRun(type) && !KotlinLibrary.isContinuation(type);
-    }
-
-    /** A collection or an exception makes too long a name, and a callback has no value. */
-    private boolean canName(Parameter parameter, Member member) {
-        String type = graph.module().qualified(parameter.type(), member.in());
-        return !parameter.many()
-                && !Containers.isContainer(type)
-                && !BackgroundWork.isCallback(type)
-                && !graph.module().isThrown(type);
-    }
-
-    private boolean hasId(Parameter parameter, Member member) {
-        ProgramIndex module = graph.module();
-        String type = module.qualified(parameter.type(), member.in());
-        return module.fieldSignature(type, "id").isPresent()
-                || !graph.declared(type, "getId").isEmpty()
-                || !graph.declared(type, "id").isEmpty();
     }
 
     private String lease(Member member) {

@@ -53,6 +53,7 @@ public final class PathFixes {
     private final Contexts contexts;
     private final PathMessages messages;
     private final JobAdvice jobs;
+    private final HandOffAdvice handOffs;
     private final Paths paths;
     private final boolean seesBuild;
     private final boolean hasOnlyOwnClaims;
@@ -74,6 +75,7 @@ public final class PathFixes {
         this.contexts = contexts;
         this.messages = new PathMessages(graph);
         this.jobs = new JobAdvice(graph);
+        this.handOffs = new HandOffAdvice(graph);
         this.seesBuild = seesBuild;
     }
 
@@ -183,13 +185,23 @@ public final class PathFixes {
                 : List.of();
         if (!handlers.isEmpty() && !SpringPresence.of(graph).isAbsent(handlers.get(0))) {
             return handlers.stream()
-                    .map(job -> route.start() == Start.LISTENER
-                            ? "Annotate " + PathMessages.name(job) + " with " + jobs.forListener(job) + "."
+                    .map(job -> route.start() == Start.LISTENER && !jobs.takesData(job)
+                            ? "Annotate " + PathMessages.name(job) + " with " + jobs.takingTurns(job) + "."
+                                    + JobAdvice.ALL_CONSUMERS
                             : annotate(job))
                     .sorted()
                     .collect(Collectors.joining("\n"));
         } else if (route.isMoved() && (route.lacksLease() || isWarning)) {
-            return reach.onJobConnection() || messages.isOnOtherPool(chain) ? forEach(routes) : ownLease(route.step());
+            return reach.onJobConnection() || messages.isOnOtherPool(chain)
+                    ? forEach(routes)
+                    : handOffs.ownLease(route.step().member());
+        }
+        Optional<String> inJob =
+                Set.of(Start.UNKNOWN, Start.REQUEST, Start.EVENT).contains(route.start()) && !route.foreign()
+                        ? handOffs.forEntryPoint(route.first().member())
+                        : Optional.empty();
+        if (inJob.isPresent()) {
+            return inJob.get() + (reach.isCovered() ? "" : "\nOr, if no job does, " + declare(route, chain, false));
         }
         return switch (route.start()) {
             case JOB -> stay(chain);
@@ -199,7 +211,9 @@ public final class PathFixes {
             case CLAIMED, ASSUMED -> underClaim(route.first().member());
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN ->
                 startJob(route)
-                        + (messages.handOff(chain.subList(1, chain.size())).isPresent() ? " " + stay(chain) : "");
+                        + (messages.handOff(chain.subList(1, chain.size())).isPresent()
+                                ? "\n" + stay(chain)
+                                : withoutLease(route));
             case NON_JOB, REQUEST, HANDLER, EVENT -> Names.capitalize(declare(route, chain, false));
             case UNCALLED -> messages.isOnOtherPool(chain) ? USE_POOL : startJob(route);
             case UNKNOWN -> ofUnknown(route, chain);
@@ -321,7 +335,9 @@ public final class PathFixes {
         boolean certain =
                 new HandOffs(graph).isCertain(first.member(), first.at()) || messages.isAsynchronous(first.member());
         if (byJob && messages.handOff(chain).isPresent()) {
-            return callers.stream().anyMatch(each -> each.start().isBackground()) ? ownLease(first) : stay(chain);
+            return callers.stream().anyMatch(each -> each.start().isBackground())
+                    ? handOffs.ownLease(first.member())
+                    : stay(chain);
         }
         boolean isStoredCallback = !certain
                 && (first.member().field().isPresent() || first.member().isConstructor());
@@ -333,14 +349,20 @@ public final class PathFixes {
                                 : declare(route, chain, certain));
     }
 
-    /** Returns how to settle a task whoever starts it. */
-    private String ownLease(PathStep step) {
-        return messages.isAsynchronous(step.member())
-                ? "Give the asynchronous " + PathMessages.name(step.member()) + " a lease of its own with "
-                        + jobs.annotation(step.member()) + "." + jobs.changeResult(step.member())
-                : "Give the task a lease of its own: move its work to a method of another bean with "
-                        + jobs.forListener(step.member())
-                        + ".";
+    /** The exemption covers only a whole method, and must name all of its tables. */
+    private String withoutLease(ReportedPath route) {
+        Member member = route.first().member();
+        if (hasOnlyOwnClaims
+                || route.foreign()
+                || route.start() == Start.STEP
+                || isPart(route)
+                || route.step().reach().cover() == Reach.Cover.IMPOSSIBLE
+                || route.step().reach().table().hasEpochColumn()) {
+            return "";
+        }
+        return jobs.withoutLease(
+                member,
+                paths.steps(member).stream().map(PathStep::table).distinct().toList());
     }
 
     /** Returns how to keep a write in its job. */
@@ -352,17 +374,12 @@ public final class PathFixes {
                 .map(PathStep::member)
                 .filter(messages::isAsynchronous)
                 .findFirst()
-                .map(async -> jobs.hasDeferredResult(async)
-                        ? "In a job, write on the job's thread: remove the annotation that makes "
-                                + PathMessages.name(async)
-                                + " asynchronous."
-                        : "Give the asynchronous " + PathMessages.name(async) + " a lease of its own with "
-                                + jobs.annotation(async) + ".")
+                .map(handOffs::keepInJob)
                 .orElse(
                         messages.handOff(chain)
                                         .filter(step -> new HandOffs(graph).isCertain(step.member(), step.at()))
                                         .isPresent()
-                                ? "Create the task in the job, pass it through CurrentJob.carry(task), and wait for it."
+                                ? HandOffAdvice.CARRY
                                 : "In a job, make the call directly, instead of in a callback.");
     }
 
@@ -375,7 +392,7 @@ public final class PathFixes {
             return JobAdvice.WITHOUT_SPRING;
         } else if (route.start() == Start.STEP) {
             return "Launch the batch job in a method with " + jobs.forLauncher(member)
-                    + ", and run its steps on that thread.";
+                    + ", and run its steps on that thread." + JobAdvice.ONE_INSTANCE;
         } else if (isPart(route)) {
             return wholeCallback(route).map(this::annotate).orElseGet(() -> jobs.moveOneUnit(member));
         }
@@ -385,20 +402,17 @@ public final class PathFixes {
                     ? "Move the write into a @FencedJob method."
                     : "Move the work into a @FencedJob method with " + language.startupListener() + ".";
         } else if (graph.module().hasSupertype(member.className(), BackgroundWork::refusesProxy)) {
-            return "Move the work to a method of another bean with " + jobs.annotation(member) + ".";
+            return "Move the work to a method of another bean with " + jobs.annotation(member) + "."
+                    + jobs.consequence(member);
         } else if (route.foreign()) {
             return "Annotate the method that begins the work, in the other module, with " + jobs.forLauncher(member)
                     + ".";
         }
-        boolean listens = route.start() == Start.LISTENER;
-        return "Annotate " + PathMessages.name(member) + " with "
-                + (listens ? jobs.forListener(member) : jobs.annotation(member)) + "."
-                + jobs.changeResult(member)
-                + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
+        return annotate(member) + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
     }
 
     private String annotate(Member job) {
-        return "Annotate " + PathMessages.name(job) + " with " + jobs.annotation(job) + "." + jobs.changeResult(job);
+        return jobs.annotate(job) + jobs.consequence(job);
     }
 
     /** Returns the method of another bean that does all the work of a scheduled callback, as in {@code bean::run}. */

@@ -110,7 +110,7 @@ public record PathMessages(CallGraph graph) {
                 .reduce((caller, callee) -> callee);
     }
 
-    boolean isAsynchronous(Member member) {
+    public boolean isAsynchronous(Member member) {
         Placements placements = Placements.of(graph);
         return placements.of(member).stream().anyMatch(place -> placements.leavesThread(member, place));
     }

@@ -23,6 +23,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -129,7 +130,11 @@ final class ClaimlessAdvice {
         if (mayBeHandedOver || starts.isEmpty() || callers.stream().anyMatch(this::usesRuntime)) {
             return Optional.empty();
         }
-        Member start = starts.get(0);
+        // The lease of a timer does not reach the thread of an asynchronous method.
+        Member start = callers.stream()
+                .filter(new PathMessages(graph)::isAsynchronous)
+                .min(Comparator.comparing(PathMessages::name))
+                .orElse(starts.get(0));
         boolean mayBeOwnClaim = origins.stream()
                 .anyMatch(each -> each.at() instanceof Expression.Call call
                         && !graph.body(each.member()).targets(call).isEmpty());
@@ -138,7 +143,7 @@ final class ClaimlessAdvice {
                 && origins.stream()
                         .noneMatch(each -> isPosition(each) || JavaTime.readsClock(Trees.methodOf(each.at())));
         return Optional.of("No claim is known in this job. "
-                + new JobAdvice(graph).takeLease(start, jobs.calledAs(start).orElseThrow() == JobCode.Kind.LISTENER)
+                + new JobAdvice(graph).takeLease(start)
                 + (mayBeOwnClaim
                         ? "\nIf your own SQL claims the job, declare its @ClaimTable and mark its method with @ClaimStatement instead."
                         : "")

@@ -3,6 +3,7 @@ package dev.fencing.code.checks.jobs;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.Initiators;
 import dev.fencing.code.checks.advice.JobAdvice;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
@@ -32,9 +33,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports {@code CurrentJob.execution().orElseThrow()} where a timer, a listener or a request reaches it without a job,
- * so that it throws. That is only a warning if a condition or another implementation may prevent it. Callers that are
- * unknown are not reported.
+ * Reports {@code CurrentJob.execution().orElseThrow()} where a timer, a listener, a request or an asynchronous method
+ * reaches it without a job, so that it throws. That is only a warning if a condition or another implementation may
+ * prevent it. Callers that are unknown are not reported.
  */
 record CurrentJobCheck(CallGraph graph) {
 
@@ -103,6 +104,13 @@ record CurrentJobCheck(CallGraph graph) {
                         && ProxyTracer.of(graph)
                                 .withoutProxy(link.caller(), caller.receiver(link.call()))
                                 .isEmpty();
+                if (link.certain() && leavesJob(link)) {
+                    // Without @EnableAsync, which may be in another module, the method stays on its caller's thread.
+                    if (step.isCertain() && enablesAsync()) {
+                        return Optional.of(step);
+                    }
+                    possible = possible.or(() -> Optional.of(new Step(member, "", false, false)));
+                }
                 if (link.certain() && !takesLease && runsAsItsCaller(caller, link.call(), link.places())) {
                     new Receivers(graph)
                             .narrow(link, step.receiver())
@@ -117,6 +125,34 @@ record CurrentJobCheck(CallGraph graph) {
             }
         }
         return possible;
+    }
+
+    /** Whether a call goes to another thread, to which nothing carries the job. */
+    private boolean leavesJob(Links.Link link) {
+        if (!new PathMessages(graph).isAsynchronous(link.callee())) {
+            return false;
+        }
+        TypedBody caller = graph.body(link.caller());
+        boolean bypassesProxy = caller.targets(link.call()).contains(link.callee())
+                && ProxyTracer.of(graph)
+                        .withoutProxy(link.caller(), caller.receiver(link.call()))
+                        .isPresent();
+        return !bypassesProxy && graph.inFilesWith("CurrentJob").noneMatch(this::decoratesExecutor);
+    }
+
+    /** An executor may carry the job to all of its tasks, as after {@code setTaskDecorator(CurrentJob::carry)}. */
+    private boolean decoratesExecutor(Member member) {
+        TypedBody body = graph.body(member);
+        return body.syntax().calls().stream()
+                .anyMatch(call -> ThreadTransactions.carriesJob(body.owner(call), call.name())
+                        ? call.arguments().stream().noneMatch(Trees::isFunction)
+                        : call.name().equals("executor") && ThreadTransactions.isCurrentJob(body.owner(call)));
+    }
+
+    private boolean enablesAsync() {
+        return graph.module()
+                .allTypes()
+                .anyMatch(each -> Trees.hasAnnotation(each.type().annotations(), "EnableAsync"));
     }
 
     /** Whether a call runs no other method than the link's, and on no other class than the one that is needed. */
@@ -207,8 +243,8 @@ record CurrentJobCheck(CallGraph graph) {
 
     private Problem problem(Expression.Call call, Step step) {
         Member start = step.member();
-        boolean isRequest = graph.methodAnnotations(start).anyMatch(RequestHandlers::isHandler);
-        boolean isListener = EntryPoints.of(graph).of(start).equals(Optional.of(Start.LISTENER));
+        boolean isRequest = graph.methodAnnotations(start).anyMatch(RequestHandlers::isHandler)
+                || Initiators.of(graph).areOnly(Initiators.Kind.REQUEST, start);
         return new Problem(
                         step.isCertain() ? Rule.EpochNotFromClaim : Rule.UnverifiableEpoch,
                         call.span(),
@@ -217,8 +253,8 @@ record CurrentJobCheck(CallGraph graph) {
                                         ? " reaches this code without a job, so there is no epoch, and it always throws."
                                         : " may reach this code without a job. There is no epoch then, and it throws."),
                         isRequest
-                                ? "Let the request call a @FencedJob method of another bean. Or give it a @NonJobWriter method that leaves the epoch column unchanged."
-                                : new JobAdvice(graph).takeLease(start, isListener))
+                                ? "Give the request a @NonJobWriter method that leaves the epoch column unchanged."
+                                : new JobAdvice(graph).takeLease(start))
                 .fixedBy(FixKind.GET_CLAIM);
     }
 }

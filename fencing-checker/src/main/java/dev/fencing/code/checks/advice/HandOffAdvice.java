@@ -1,0 +1,92 @@
+package dev.fencing.code.checks.advice;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Trees;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Writes the fixes for work that has left its job: a task, a listener, a fallback or an aspect. A lease of its own or
+ * an exemption would pass the check, and still store the value that a superseded job has handed over.
+ */
+record HandOffAdvice(CallGraph graph) {
+
+    static final String CARRY = "Create the task in the job, pass it through CurrentJob.carry(task), and wait for it.";
+
+    static final String READ_AGAIN =
+            " Take only ids from its caller, and read the values again, or it can store stale ones.";
+
+    /** Returns the fix for an asynchronous method that a fenced job calls. */
+    String keepInJob(Member async) {
+        String name = PathMessages.name(async);
+        // A listener that merely lost @Async might run after the commit, where its writes are not stored.
+        String keep = "Keep the write in the job: "
+                + (FrameworkCalls.of(graph).isListener(async)
+                        ? "make " + name + " a plain, synchronous @EventListener. The job then waits for it."
+                        : "remove the annotation that makes " + name
+                                + " asynchronous. For parallel calls, pass each to an executor through CurrentJob.carry(task), and wait for it.");
+        return new JobAdvice(graph).hasDeferredResult(async) ? keep : keep + "\nOr, give " + leaseOf(async);
+    }
+
+    /** Returns how to settle an asynchronous method, or a task in another method, whoever starts it. */
+    String ownLease(Member member) {
+        return new PathMessages(graph).isAsynchronous(member)
+                ? "Give " + leaseOf(member)
+                : "Give the task a lease of its own: move its work to a method of another bean with "
+                        + new JobAdvice(graph).takingTurns(member) + "." + JobAdvice.ALL_CALLS + READ_AGAIN;
+    }
+
+    /** Returns the fix for an entry point that a framework may run on behalf of a fenced job. */
+    Optional<String> forEntryPoint(Member member) {
+        if (!new JobAdvice(graph).hasFencedJob()) {
+            return Optional.empty();
+        }
+        String condition = "If a job triggers " + PathMessages.name(member) + ", ";
+        String reason = " An exemption or a second lease would let a stale job write.";
+        if (accompaniesCalls(member)
+                || (FrameworkCalls.of(graph).isListener(member) && isBelowJob(Stream.of(member)))) {
+            return Optional.of(condition + "move this write into that job." + reason);
+        }
+        // A framework may run any bean that is a Runnable, so carrying that bean would leave the finding.
+        boolean isTask = EntryPoints.of(graph).isCallback(member)
+                && isBelowJob(Stream.concat(Stream.of(member), Links.of(graph).holding(member)));
+        return isTask
+                ? Optional.of(condition
+                        + "move its work to an ordinary method, call that through CurrentJob.carry(task), and wait for it."
+                        + reason)
+                : Optional.empty();
+    }
+
+    private String leaseOf(Member async) {
+        JobAdvice jobs = new JobAdvice(graph);
+        return "the asynchronous " + PathMessages.name(async) + " a lease of its own with " + jobs.annotation(async)
+                + "." + jobs.changeResult(async) + jobs.consequence(async) + (jobs.takesData(async) ? READ_AGAIN : "");
+    }
+
+    /** Whether other code sets a method off without an edge in the call graph. */
+    private boolean accompaniesCalls(Member member) {
+        if (Trees.hasAnnotation(member.in().type().annotations(), "Aspect")
+                || graph.methodAnnotations(member)
+                        .anyMatch(each -> ManagedEntities.isWriteCallback(each) || each.equals("Subscribe"))) {
+            return true;
+        }
+        boolean isFallback = graph.methodAnnotations(member).anyMatch(BackgroundWork::isFallback)
+                || member.in()
+                        .methods()
+                        .flatMap(each -> graph.annotations(each).stream())
+                        .anyMatch(each -> graph.module()
+                                .strings(each, "fallbackMethod", member.in())
+                                .contains(member.method().name()));
+        return isFallback && isBelowJob(member.in().methods());
+    }
+
+    private boolean isBelowJob(Stream<Member> members) {
+        return Links.of(graph).above(members).stream().anyMatch(EntryPoints.of(graph)::isJob);
+    }
+}

@@ -1,0 +1,128 @@
+package dev.fencing.code.checks.advice;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Parameter;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells which values can be a part of a job's name. The runtime's {@code NameText} decides that at each call. */
+public record NameParts(CallGraph graph) {
+
+    /** Returns the type at a path such as {@code .order.id} from a parameter, if Spring can read each property. */
+    public Optional<String> typeOf(Member member, Parameter parameter, String path) {
+        Optional<String> type = parameter.many()
+                ? Optional.empty()
+                : Optional.of(graph.module().qualified(parameter.type(), member.in()));
+        for (String name : Stream.of(path.split("\\.", -1)).skip(1).toList()) {
+            type = type.flatMap(owner -> graph.module().fieldSignature(owner, name))
+                    .filter(this::isReadable)
+                    .map(graph.module()::typeOf);
+        }
+        return type;
+    }
+
+    /** Returns the path to the id of a type, such as {@code .feedId}. That of a plain value is empty. */
+    public Optional<String> idOf(String type) {
+        if (isPlain(type)) {
+            return Optional.of("");
+        }
+        return fields(type).stream()
+                .filter(each -> Names.hasAnnotation(
+                        each.field().annotations(), Set.of("Id", "EmbeddedId", "TableId")::contains))
+                .findFirst()
+                .or(() -> graph.module().fieldSignature(type, "id"))
+                .filter(id -> isReadable(id) && !isRefused(graph.module().typeOf(id)))
+                .map(id -> "." + id.field().name());
+    }
+
+    /** Whether the runtime throws for every object of a class: it is mutable, or holds such an object. */
+    public boolean isRefused(String type) {
+        return isRefused(type, new HashSet<>());
+    }
+
+    boolean isPlain(String type) {
+        return Containers.isValue(type)
+                || graph.module().type(type).filter(Known::isEnum).isPresent();
+    }
+
+    private boolean isRefused(String type, Set<String> seen) {
+        Known known = graph.module().type(type).orElse(null);
+        if (known == null
+                || known.isEnum()
+                || known.isInterface()
+                || known.isAbstract()
+                || mayBeConverted(known)
+                || !seen.add(type)) {
+            return false;
+        }
+        List<KnownField> fields = fields(type);
+        boolean isMutable = fields.size() > 1 && !fields.stream().allMatch(NameParts::isFinal);
+        // An event inherits the mutable field for its source.
+        return isMutable
+                || graph.module()
+                        .hasSupertype(
+                                type,
+                                each -> !graph.isApplication(each)
+                                        && Set.of("ApplicationEvent", "EventObject")
+                                                .contains(Names.simple(each)))
+                || fields.stream().anyMatch(each -> isRefused(graph.module().typeOf(each), seen));
+    }
+
+    /** Spring converts a collection, and a class that has its own text and can be made from a string. */
+    private boolean mayBeConverted(Known type) {
+        String name = type.type().qualifiedName();
+        boolean hasText = !graph.declared(name, "toString").isEmpty()
+                || !graph.declared(name, "hashCode").isEmpty()
+                || Names.hasAnnotation(
+                        type.type().annotations(), Set.of("Data", "ToString", "EqualsAndHashCode")::contains);
+        boolean takesText = type.methods()
+                .filter(each -> each.isConstructor()
+                        || Set.of("valueOf", "of", "from")
+                                .contains(each.method().name()))
+                .map(each -> each.method().parameters())
+                .anyMatch(all -> all.size() == 1 && Names.isTextType(all.get(0).type()));
+        return (hasText && takesText) || graph.module().hasSupertype(name, Containers::isContainer);
+    }
+
+    private List<KnownField> fields(String type) {
+        return graph.module()
+                .hierarchyOf(type)
+                .flatMap(Known::fields)
+                .filter(each -> !each.isStatic())
+                .toList();
+    }
+
+    private static boolean isFinal(KnownField field) {
+        return field.field().isFinal() || field.in().isRecord() || isAnnotated(field, Set.of("Value", "FieldDefaults"));
+    }
+
+    private boolean isReadable(KnownField field) {
+        String name = field.field().name();
+        return field.field().isPublic()
+                || field.in().isRecord()
+                || isAnnotated(field, Set.of("Data", "Getter", "Value"))
+                || Stream.of(name, "get" + Names.capitalize(name))
+                        .flatMap(getter -> graph.declared(field.in().type().qualifiedName(), getter).stream())
+                        .anyMatch(getter -> getter.method().parameters().isEmpty()
+                                && (getter.in().file().text().isEmpty()
+                                        || SourceText.hasModifier(
+                                                getter.in().file(),
+                                                getter.method().span(),
+                                                "public")));
+    }
+
+    /** Lombok's annotations can be on a field or on its class. */
+    private static boolean isAnnotated(KnownField field, Set<String> names) {
+        return Names.hasAnnotation(field.field().annotations(), names::contains)
+                || Names.hasAnnotation(field.in().type().annotations(), names::contains);
+    }
+}
