@@ -152,7 +152,6 @@ public final class GuardedSession {
 
     private void check(Write any, String path, boolean isPrepared) {
         if (!(any instanceof Write.ToTable write) || !(write.target().name() instanceof Target.Name.Known known)) {
-
             return;
         }
         Tokens at = write.at();

@@ -91,7 +91,7 @@ public record JobAdvice(CallGraph graph) {
                         : "if each instance must run it, as for data in memory or SKIP LOCKED")
                 + ", give " + PathMessages.name(member) + " "
                 + PathMessages.language(member).nonJobWriter(tables, true)
-                + ". A stale run can then write; see 'explain scheduled-jobs'.";
+                + "." + WriterAdvice.effect(true) + " A stale run can then write; see 'explain scheduled-jobs'.";
     }
 
     /** Whether a skipped call would lose work that no other run does, such as a message or a task. */
