@@ -42,5 +42,5 @@ CREATE TABLE fencing_effect (
 );
 
 -- JobTable.Builder.sharedCounter
-CREATE TABLE job_epoch (epoch BIGINT NOT NULL);
-INSERT INTO job_epoch VALUES (0);
+CREATE TABLE job_epoch (id INT DEFAULT 1 PRIMARY KEY, epoch BIGINT NOT NULL);
+INSERT INTO job_epoch (epoch) VALUES (0);
