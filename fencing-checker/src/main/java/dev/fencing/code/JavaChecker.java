@@ -181,7 +181,11 @@ public final class JavaChecker {
 
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
-        JobStartCheck jobStarts = new JobStartCheck(orm, paths, new MethodWrites(declaredSql, summaries));
+        JobStartCheck jobStarts = new JobStartCheck(
+                orm,
+                paths,
+                new MethodWrites(declaredSql, summaries),
+                proofs.model().spring());
         WorkerFacts facts = new WorkerFacts(declaredSql, declarations, summaries, proofs.model());
         ClaimEntityCheck claimEntities =
                 new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, proofs.heldRows(), facts);

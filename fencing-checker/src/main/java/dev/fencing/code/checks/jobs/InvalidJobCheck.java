@@ -3,6 +3,7 @@ package dev.fencing.code.checks.jobs;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.JobAdvice;
 import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.KotlinLibrary;
@@ -174,6 +175,21 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
                 .filter(in -> !in.file().text().isEmpty())
                 .flatMap(Known::methods)
                 .toList();
+        Optional<Known> closed = finalClass();
+        // A transactional bean may have the proxy of its interface.
+        if (closed.isPresent()
+                && members.stream()
+                        .allMatch(each ->
+                                new DeclaredTransactions(graph).written(each).isEmpty())) {
+            String name = closed.get().type().name();
+            return Optional.of(new Refusal(
+                    "its proxy cannot extend the final class " + name,
+                    "Make " + name
+                            + (closed.get().file().isKotlin()
+                                    ? " an open class."
+                                    : " an ordinary class that is not final."),
+                    false));
+        }
         return members.stream()
                 .filter(each -> !CallGraph.isGenerated(each) && isFinalInstanceMethod(each))
                 .findFirst()
@@ -186,8 +202,26 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
                         false));
     }
 
+    /** Returns the job's class if that is final, or else a final bean that inherits the job. */
+    private Optional<Known> finalClass() {
+        Member member = job.member();
+        if (isFinalClass(member.in())) {
+            return Optional.of(member.in());
+        }
+        return graph.subtypes(member.className())
+                .flatMap(type -> graph.module().type(type).stream())
+                .filter(in -> isFinalClass(in)
+                        && Components.of(graph).contains(in.type().qualifiedName()))
+                .findFirst();
+    }
+
+    /** Kotlin is read from its class files, where a class that the all-open plugin has opened is not final. */
+    static boolean isFinalClass(Known in) {
+        return in.isRecord() || SourceText.hasModifier(in.file(), in.type().span(), "final");
+    }
+
     /** The tree does not tell a final method from a static one, so this reads the modifiers in the source. */
-    private static boolean isFinalInstanceMethod(Member member) {
+    static boolean isFinalInstanceMethod(Member member) {
         Method method = member.method();
         return method.isFinal()
                 && !method.isPrivate()

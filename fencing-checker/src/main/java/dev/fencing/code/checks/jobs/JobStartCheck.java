@@ -8,6 +8,7 @@ import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
+import dev.fencing.code.commit.spring.SpringModel;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobStarts;
@@ -55,13 +56,15 @@ public final class JobStartCheck {
     private final LostUpdateCheck lostUpdates;
     private final LostWorkCheck lostWork;
     private final MergedTransactionsCheck merged;
+    private final AfterCommitCheck afterCommit;
+    private final boolean hasWriters;
     private final boolean isNeeded;
 
     private record Call(Member caller, int start) {}
 
     private final Map<Call, List<String>> bypassedJobs = new HashMap<>();
 
-    public JobStartCheck(OrmAnalysis orm, Paths paths, MethodWrites writes) {
+    public JobStartCheck(OrmAnalysis orm, Paths paths, MethodWrites writes, SpringModel spring) {
         this.orm = orm;
         this.paths = paths;
         this.graph = orm.graph();
@@ -70,6 +73,9 @@ public final class JobStartCheck {
         this.lostUpdates = new LostUpdateCheck(orm, paths, writes);
         this.lostWork = new LostWorkCheck(graph);
         this.merged = new MergedTransactionsCheck(graph, writes.declared());
+        this.afterCommit = new AfterCommitCheck(graph, starts, spring);
+        this.hasWriters =
+                graph.module().files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
         // A module can start another module's job without naming the runtime.
         this.isNeeded = graph.module().files().stream().anyMatch(file -> ThreadTransactions.isUsedIn(file.text()))
                 || (orm.hasTransactionFence() && graph.module().outside().exists(FencingRuntime.JOBS));
@@ -89,6 +95,9 @@ public final class JobStartCheck {
                 && orm.declarations().fenced().stream().anyMatch(FencedTable::hasEpochColumn)) {
             graph.members(file).forEach(member -> new CurrentJobCheck(graph).check(member, findings));
         }
+        if (isNeeded || hasWriters) {
+            new ProxyMemberCheck(graph).check(file, findings);
+        }
         for (Member member : isNeeded ? graph.members(file) : List.<Member>of()) {
             jobs.annotation(member)
                     .filter(any -> !jobs.canBeProxied(member))
@@ -106,6 +115,7 @@ public final class JobStartCheck {
                 checkProxy(body, call, findings);
                 starts.opener(body, call)
                         .flatMap(opener -> starts.by(body, call).map(start -> inTransaction(body, call, opener, start)))
+                        .or(() -> afterCommit.check(body, call))
                         .ifPresent(problem -> findings.put(problem.in(file)));
             }
         }
@@ -118,7 +128,7 @@ public final class JobStartCheck {
 
     private void checkDeclaration(JobSettings job, FileFindings findings) {
         Member member = job.member();
-        Stream.of(merged.check(job), lostWork.check(job))
+        Stream.of(merged.check(job), lostWork.check(job), afterCommit.check(job))
                 .flatMap(Optional::stream)
                 .forEach(problem -> findings.put(problem.in(member.in().file())));
         new InvalidJobCheck(graph, job).refusal().ifPresent(refusal -> {

@@ -8,8 +8,13 @@ import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Brokers;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.types.Usages;
 import dev.fencing.rule.Rule;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +37,7 @@ final class LostWorkCheck {
         return acknowledgement(job)
                 .or(() -> new JobAdvice(graph).takesData(job.member())
                         ? constantName(job).or(() -> skippingListener(job))
-                        : Optional.empty());
+                        : taskWithState(job));
     }
 
     private Optional<Problem> acknowledgement(JobSettings job) {
@@ -63,6 +68,39 @@ final class LostWorkCheck {
                         "has parameters and a constant name, so a call can be skipped because of a run with other"
                                 + " arguments.",
                         rename(job, name)));
+    }
+
+    /** The fields that a caller sets in a prototype bean are the arguments of its job. */
+    private Optional<Problem> taskWithState(JobSettings job) {
+        Known task = job.member().in();
+        if (!job.maySkip()
+                || job.text("value").filter(name -> !name.contains("#{")).isEmpty()
+                || !isPrototype(task)) {
+            return Optional.empty();
+        }
+        for (KnownField field : task.fields().toList()) {
+            for (Mention write : new Usages(graph.module()).writes(field)) {
+                Member setter = write.member();
+                if (!setter.isConstructor()
+                        && !setter.method().parameters().isEmpty()
+                        && graph.callers(setter).stream()
+                                .anyMatch(site -> !site.caller().in().isSame(task))) {
+                    return problem(
+                            job,
+                            "has one name for all objects of its prototype bean, so a call can be skipped because of a run with another '"
+                                    + field.field().name() + "'.",
+                            "Set ifTaken = FencedJob.IfTaken.WAIT without a minInterval, or pass the id of the work as a parameter and end the name with it.");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isPrototype(Known bean) {
+        return bean.type().annotations().stream()
+                .anyMatch(each -> each.is("Scope")
+                        && SourceText.compact(bean.file(), each.span())
+                                .matches(".*(?:\"prototype\"|SCOPE_PROTOTYPE).*"));
     }
 
     private String rename(JobSettings job, String name) {
