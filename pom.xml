@@ -61,6 +61,7 @@
         <spring.version>6.2.19</spring.version>
         <hibernate.version>6.6.33.Final</hibernate.version>
         <micrometer.version>1.15.12</micrometer.version>
+        <quartz.version>2.5.2</quartz.version>
 
         <!-- Our own build -->
         <jspecify.version>1.0.1</jspecify.version>
@@ -311,6 +312,11 @@
                 <groupId>io.micrometer</groupId>
                 <artifactId>micrometer-core</artifactId>
                 <version>${micrometer.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.quartz-scheduler</groupId>
+                <artifactId>quartz</artifactId>
+                <version>${quartz.version}</version>
             </dependency>
         </dependencies>
     </dependencyManagement>

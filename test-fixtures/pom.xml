@@ -88,7 +88,8 @@
         <db-scheduler.version>16.12.0</db-scheduler.version>
         <dynamic-datasource.version>4.3.1</dynamic-datasource.version>
         <shedlock.version>6.10.0</shedlock.version>
-        <quartz.version>2.5.2</quartz.version>
+        <druid.version>1.2.28</druid.version>
+        <hsqldb.version>2.7.3</hsqldb.version>
         <jobrunr.version>8.7.0</jobrunr.version>
         <flyway.version>13.12.1</flyway.version>
         <liquibase.version>4.33.0</liquibase.version>
@@ -327,11 +328,6 @@
                 <groupId>net.javacrumbs.shedlock</groupId>
                 <artifactId>shedlock-provider-jdbc-template</artifactId>
                 <version>${shedlock.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.quartz-scheduler</groupId>
-                <artifactId>quartz</artifactId>
-                <version>${quartz.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jobrunr</groupId>

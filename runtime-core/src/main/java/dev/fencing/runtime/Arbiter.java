@@ -7,8 +7,10 @@ import dev.fencing.runtime.internal.events.Listeners;
 import dev.fencing.runtime.internal.fence.Fences;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.H2;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
+import dev.fencing.runtime.internal.jdbc.NoDatabase;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.RetryableFailure;
 import dev.fencing.runtime.internal.renewal.RenewalConnections;
@@ -99,13 +101,23 @@ public final class Arbiter {
      */
     public static Arbiter of(DataSource dataSource, JobTable jobs) throws SQLException {
         JobSchema schema = jobs.schema();
-        return OwnWork.inOwnStatement(dataSource, connection -> {
-            Dialect dialect = Dialect.of(connection).forTable(connection, schema);
-            FencingListener listener = Listeners.flightRecorder();
-            Takeover takeover = new Takeover(dataSource, schema, dialect, listener, true);
-            return new Arbiter(
-                    dataSource, jobs, dialect, Epochs.in(connection, schema), listener, takeover, JobFilter.NONE);
-        });
+        if (dataSource instanceof NoDatabase) {
+            // No statement is ever sent. With this dialect, a keeper does not search for paused workers either.
+            return of(dataSource, jobs, new H2(), new Epochs("", schema));
+        }
+        return OwnWork.inOwnStatement(
+                dataSource,
+                connection -> of(
+                        dataSource,
+                        jobs,
+                        Dialect.of(connection).forTable(connection, schema),
+                        Epochs.in(connection, schema)));
+    }
+
+    private static Arbiter of(DataSource dataSource, JobTable jobs, Dialect dialect, Epochs epochs) {
+        FencingListener listener = Listeners.flightRecorder();
+        Takeover takeover = new Takeover(dataSource, epochs.jobs(), dialect, listener, true);
+        return new Arbiter(dataSource, jobs, dialect, epochs, listener, takeover, JobFilter.NONE);
     }
 
     /** Returns a copy that also notifies this listener. */

@@ -8,8 +8,10 @@ import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.StartupCheck;
 import dev.fencing.runtime.StartupFinding;
+import dev.fencing.runtime.internal.jdbc.NoDatabase;
 import dev.fencing.runtime.internal.renewal.SeparatePool;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
+import dev.fencing.runtime.internal.startup.TestRunners;
 import dev.fencing.runtime.micrometer.FencingMetrics;
 import dev.fencing.runtime.spring.FencedJobPostProcessor;
 import dev.fencing.runtime.spring.FencedJobs;
@@ -49,11 +51,12 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Configures named leases and fenced transactions if a bean has a {@code @FencedJob} method, or
+ * Configures named leases and fenced transactions if a bean or a Quartz job has a {@code @FencedJob} method, or
  * {@code fencing.runtime.enabled} is true. It is off otherwise, because an application that configures the runtime
  * itself may have no lease table.
  *
@@ -99,26 +102,24 @@ public final class FencingAutoConfiguration {
     FencingAutoConfiguration() {}
 
     @Bean
+    RuntimeStart fencingRuntimeStart(ConfigurableApplicationContext context) {
+        return new RuntimeStart(context);
+    }
+
+    @Bean
     @Fallback
     @ConditionalOnMissingBean(name = "fencingArbiter")
     @DependsOnDatabaseInitialization
     Arbiter fencingArbiter(
-            DataSource dataSource,
+            ObjectProvider<DataSource> dataSource,
             FencingProperties properties,
             ObjectProvider<FencingListener> listeners,
-            ConfigurableApplicationContext context)
+            ConfigurableApplicationContext context,
+            RuntimeStart start)
             throws SQLException {
-        Environment environment = context.getEnvironment();
-        boolean isTest = FencingInitializer.allowsFixtures(environment);
-        Optional<StartupPool> forTenants = StartupPool.ifNeeded(pool(dataSource));
-        DataSource pool = forTenants.isPresent() ? forTenants.get() : pool(dataSource);
-        Optional<String> found = findLeaseTable(pool, properties, environment);
-        JobTable table = properties.table(found.orElse(properties.leaseTable()));
-        Optional<String> advice =
-                found.isPresent() ? Optional.empty() : create(pool, table, properties, context, isTest);
-        check(pool, table, properties, isTest, advice);
-        Arbiter arbiter = Arbiter.of(pool, table).withSessionTermination(properties.sessionTermination());
-        forTenants.ifPresent(StartupPool::started);
+        Arbiter arbiter = start.create(
+                () -> namingShardingSphere(start.injectPool(dataSource, "fencingArbiter"), properties, context),
+                FencingAutoConfiguration::standInArbiter);
         for (FencingListener listener : listeners.orderedStream().toList()) {
             arbiter = arbiter.withListener(listener);
         }
@@ -126,8 +127,10 @@ public final class FencingAutoConfiguration {
     }
 
     @Bean
-    RenewalPool fencingRenewalPool(FencingProperties properties, ConfigurableApplicationContext context) {
-        return RenewalPool.of(properties, context);
+    RenewalPool fencingRenewalPool(
+            FencingProperties properties, ConfigurableApplicationContext context, RuntimeStart start)
+            throws SQLException {
+        return start.create(() -> RenewalPool.of(properties, context), absent -> new RenewalPool(Optional.empty()));
     }
 
     /** Boot's own report of an unknown property shows its value, which may be a password. */
@@ -156,29 +159,11 @@ public final class FencingAutoConfiguration {
     LeaseKeeper fencingLeaseKeeper(
             @Qualifier("fencingArbiter") Arbiter arbiter,
             @Qualifier("fencingRenewals") Optional<DataSource> bean,
-            RenewalPool configured) {
-        Optional<DataSource> renewals = configured.pool().or(() -> bean);
-        if (renewals.isEmpty()) {
-            return LeaseKeeper.of(arbiter);
-        }
-        LeaseKeeper keeper = LeaseKeeper.of(arbiter, renewals.get());
-        if (!(JobAccess.renewals(keeper).defaultConnections() instanceof SeparatePool separate)) {
-            return keeper;
-        }
-        Optional<String> problem = separate.compare(
-                Duration.ofSeconds(10),
-                connection -> LeaseTableSetup.checkWrites(
-                                connection, arbiter.jobs().name())
-                        .stream()
-                        .map(StartupFinding::message)
-                        .findFirst());
-        if (problem.isPresent()) {
-            keeper.close();
-            throw new IllegalStateException(
-                    (configured.pool().isPresent() ? "fencing.runtime.renewal-url" : "The pool fencingRenewals")
-                            + " must be able to write the application's lease table, but " + problem.get());
-        }
-        return keeper;
+            RenewalPool configured,
+            RuntimeStart start)
+            throws SQLException {
+        return start.create(
+                () -> checkedKeeper(arbiter, bean, configured), absent -> LeaseKeeper.of(standInArbiter(absent)));
     }
 
     @Bean
@@ -192,8 +177,17 @@ public final class FencingAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    FencedTransactions fencedTransactions(PlatformTransactionManager manager, DataSource dataSource) {
-        return FencedTransactions.of(manager, pool(dataSource));
+    FencedTransactions fencedTransactions(
+            ObjectProvider<PlatformTransactionManager> manager,
+            ObjectProvider<DataSource> dataSource,
+            RuntimeStart start)
+            throws SQLException {
+        String name = "fencedTransactions";
+        return start.create(
+                () -> FencedTransactions.of(
+                        start.inject(manager, PlatformTransactionManager.class, name),
+                        pool(start.injectPool(dataSource, name))),
+                absent -> FencedTransactions.of(new DataSourceTransactionManager(absent), absent));
     }
 
     @Bean
@@ -235,6 +229,70 @@ public final class FencingAutoConfiguration {
         return dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
+    }
+
+    private static Arbiter standInArbiter(NoDatabase absent) throws SQLException {
+        return Arbiter.of(absent, JobTable.of(LeaseTableSetup.SHIPPED_NAME));
+    }
+
+    private static Arbiter namingShardingSphere(
+            DataSource dataSource, FencingProperties properties, ConfigurableApplicationContext context)
+            throws SQLException {
+        if (!DatabaseProbe.isShardingSphere(dataSource)) {
+            return checkedArbiter(dataSource, properties, context);
+        }
+        // Its rules decide which statements fail, so the application may yet start.
+        System.getLogger(StartupCheck.class.getName()).log(Level.WARNING, DatabaseProbe.SHARDING_SPHERE);
+        try {
+            return checkedArbiter(dataSource, properties, context);
+        } catch (SQLException | RuntimeException e) {
+            // Added as suppressed, so that the root cause in the stack trace names the library.
+            RuntimeException named = new UnusableDatabaseException(DatabaseProbe.SHARDING_SPHERE, null);
+            named.addSuppressed(e);
+            throw named;
+        }
+    }
+
+    private static Arbiter checkedArbiter(
+            DataSource dataSource, FencingProperties properties, ConfigurableApplicationContext context)
+            throws SQLException {
+        Environment environment = context.getEnvironment();
+        boolean isTest = FencingInitializer.allowsFixtures(environment);
+        Optional<StartupPool> forTenants = StartupPool.ifNeeded(pool(dataSource));
+        DataSource pool = forTenants.isPresent() ? forTenants.get() : pool(dataSource);
+        Optional<String> found = findLeaseTable(pool, properties, environment);
+        JobTable table = properties.table(found.orElse(properties.leaseTable()));
+        Optional<String> advice =
+                found.isPresent() ? Optional.empty() : create(pool, table, properties, context, isTest);
+        check(pool, table, properties, isTest, advice);
+        Arbiter arbiter = Arbiter.of(pool, table).withSessionTermination(properties.sessionTermination());
+        forTenants.ifPresent(StartupPool::started);
+        return arbiter;
+    }
+
+    private static LeaseKeeper checkedKeeper(Arbiter arbiter, Optional<DataSource> bean, RenewalPool configured) {
+        Optional<DataSource> renewals = configured.pool().or(() -> bean);
+        if (renewals.isEmpty()) {
+            return LeaseKeeper.of(arbiter);
+        }
+        LeaseKeeper keeper = LeaseKeeper.of(arbiter, renewals.get());
+        if (!(JobAccess.renewals(keeper).defaultConnections() instanceof SeparatePool separate)) {
+            return keeper;
+        }
+        Optional<String> problem = separate.compare(
+                Duration.ofSeconds(10),
+                connection -> LeaseTableSetup.checkWrites(
+                                connection, arbiter.jobs().name())
+                        .stream()
+                        .map(StartupFinding::message)
+                        .findFirst());
+        if (problem.isPresent()) {
+            keeper.close();
+            throw new IllegalStateException(
+                    (configured.pool().isPresent() ? "fencing.runtime.renewal-url" : "The pool fencingRenewals")
+                            + " must be able to write the application's lease table, but " + problem.get());
+        }
+        return keeper;
     }
 
     private static Optional<String> findLeaseTable(
@@ -290,7 +348,8 @@ public final class FencingAutoConfiguration {
                 .filter(finding -> !(finding instanceof StartupFinding.UnreportedBatchCounts
                         && properties.epochTables().isEmpty()))
                 // Test databases are often started without durable commits.
-                .filter(finding -> !(finding instanceof StartupFinding.ForgetfulCommits && isTest))
+                .filter(finding -> !(finding instanceof StartupFinding.ForgetfulCommits
+                        && (isTest || TestRunners.isCalledByTest())))
                 .filter(finding -> !properties
                         .ignoredFindings()
                         .contains(finding.getClass().getSimpleName()))

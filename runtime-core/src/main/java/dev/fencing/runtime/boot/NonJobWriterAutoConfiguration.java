@@ -13,7 +13,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.core.log.LogAccessor;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -33,8 +35,20 @@ final class NonJobWriterAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     static NonJobWriterPostProcessor fencingNonJobWriters(
-            ObjectProvider<PlatformTransactionManager> managers, ObjectProvider<DataSource> dataSources) {
-        return new NonJobWriterPostProcessor(() -> transactions(managers.getIfUnique(), dataSources.getIfUnique()));
+            ObjectProvider<PlatformTransactionManager> managers,
+            ObjectProvider<DataSource> dataSources,
+            Environment environment) {
+        return new NonJobWriterPostProcessor(() -> {
+            try {
+                return transactions(managers.getIfUnique(), dataSources.getIfUnique());
+            } catch (CannotGetJdbcConnectionException e) {
+                // A test may call a writer whose repositories are mocks.
+                if (FencingInitializer.allowsFixtures(environment)) {
+                    return null;
+                }
+                throw e;
+            }
+        });
     }
 
     private static @Nullable FencedTransactions transactions(

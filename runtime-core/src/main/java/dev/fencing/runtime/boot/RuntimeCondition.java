@@ -16,7 +16,10 @@ import org.springframework.core.log.LogAccessor;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
-/** Matches if {@code fencing.runtime.enabled} is true, or if it is not set and a bean has a {@code @FencedJob}. */
+/**
+ * Matches if {@code fencing.runtime.enabled} is true, or if it is not set and a bean or a Quartz job has a
+ * {@code @FencedJob}.
+ */
 final class RuntimeCondition extends SpringBootCondition implements ConfigurationCondition {
 
     static final String PROPERTY = "fencing.runtime.enabled";
@@ -40,6 +43,9 @@ final class RuntimeCondition extends SpringBootCondition implements Configuratio
         if (outcome.isMatch() && isBootTooOld()) {
             throw new IllegalStateException(tooOld() + " It is in use because " + outcome.getMessage() + ".");
         }
+        if (enabled == null && !outcome.isMatch() && !isBootTooOld() && QuartzJobScan.needsRuntime(context)) {
+            return ConditionOutcome.match("a Quartz job has @FencedJob");
+        }
         return outcome;
     }
 
@@ -58,8 +64,8 @@ final class RuntimeCondition extends SpringBootCondition implements Configuratio
 
     private static ConditionOutcome anyBean(
             ConditionContext context, String annotation, Predicate<Class<?>> hasAnnotation) {
-
         ConfigurableListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
+
         return Stream.of(beans.getBeanDefinitionNames())
                 .filter(name -> typeOf(beans, name).anyMatch(hasAnnotation))
                 .findFirst()

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.internal.startup.TestRunners;
 import java.lang.StackWalker.StackFrame;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
@@ -69,7 +70,7 @@ final class BackgroundWrites {
             return;
         }
         List<StackFrame> stack = StackWalker.getInstance().walk(frames -> frames.toList());
-        if (stack.stream().anyMatch(frame -> isIn(SERVERS, frame) || TestFrameworks.isRunner(frame))) {
+        if (stack.stream().anyMatch(frame -> isIn(SERVERS, frame) || TestRunners.isRunner(frame))) {
             return;
         }
         count.increment();

@@ -10,8 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.DisposableBean;
@@ -42,6 +44,8 @@ public final class FencedJobPostProcessor
     private final SingletonSupplier<String> application;
     private final EarlyProxies earlyProxies;
     private final JobRecovery recovery;
+    private final @Nullable UnproxiedQuartzJobs quartz;
+    private final AtomicBoolean hasSeenJob = new AtomicBoolean();
 
     /** The methods whose warnings have been logged, since a class may have many beans. */
     private final Set<Method> checked = ConcurrentHashMap.newKeySet();
@@ -54,6 +58,9 @@ public final class FencedJobPostProcessor
         this.application = SingletonSupplier.of(() -> JobOwners.application(context));
         this.earlyProxies = new EarlyProxies(beans);
         this.recovery = new JobRecovery(context);
+        this.quartz = ClassUtils.isPresent("org.quartz.Scheduler", getClass().getClassLoader())
+                ? new UnproxiedQuartzJobs(beans)
+                : null;
     }
 
     /** Returns whether the class declares or inherits a {@code @FencedJob} method. */
@@ -68,7 +75,7 @@ public final class FencedJobPostProcessor
 
     @Override
     public Class<?> determineBeanType(Class<?> type, String name) {
-        return appliesTo(type) ? Proxies.subclassAheadOfTime(type) : type;
+        return appliesTo(type) ? Proxies.subclassAheadOfTime(type, Proxies::canSubclassJob) : type;
     }
 
     @Override
@@ -82,13 +89,25 @@ public final class FencedJobPostProcessor
     }
 
     @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        // A post-processor that is added only now comes after all auto-proxy creators, and still sees this bean.
+        if (!hasSeenJob.get() && isJob(bean) && !hasSeenJob.getAndSet(true)) {
+            beans.addBeanPostProcessor(new RepeatedTransactions());
+        }
+        return bean;
+    }
+
+    @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        if (quartz != null) {
+            quartz.watch(bean);
+        }
         return isJob(bean) ? fence(earlyProxies.proxyOf(bean, name), name) : bean;
     }
 
     /**
      * Stops startup if a bean with a {@code @FencedJob} method has bypassed this post-processor, or if there is such a
-     * bean but no {@code FencedJobs} bean.
+     * bean but no {@code FencedJobs} bean. A test that allows fixtures may lack the latter.
      */
     @Override
     public void afterSingletonsInstantiated() {
@@ -107,6 +126,15 @@ public final class FencedJobPostProcessor
                                 + " it was registered as a finished object, or created early for a post-processor."
                                 + " Define it as an ordinary bean, and let post-processors inject it with @Lazy.");
             }
+        }
+        if (quartz != null) {
+            quartz.start(context);
+        }
+        if (!declared.isEmpty()
+                && allowsFixtures()
+                && beans.getBeanProvider(FencedJobs.class).stream().findAny().isEmpty()) {
+            // A test slice has no runtime, but has the jobs of the application's class. Calling one throws.
+            return;
         }
         // Tell the listeners about the jobs before their first run, so that a job that never runs has metrics too.
         declared.forEach(BeanJob::jobs);

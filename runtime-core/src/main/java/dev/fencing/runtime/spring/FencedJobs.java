@@ -202,6 +202,7 @@ public final class FencedJobs {
     }
 
     private <X extends Exception> boolean underLease(String name, Task<X> task) throws X {
+        transactions.requireDatabase();
         try {
             return runner().run(spec(), name, task::run);
         } catch (SQLException e) {

@@ -7,6 +7,7 @@ import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.FencingDataSource;
 import dev.fencing.runtime.NonJobWrite;
 import dev.fencing.runtime.WriteScope;
+import dev.fencing.runtime.internal.jdbc.NoDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -50,6 +51,9 @@ public final class FencedTransactions {
         refuseJta(manager);
         SpringTransaction transaction =
                 new SpringTransaction(manager, dataSource, Isolation.DEFAULT, TransactionDefinition.TIMEOUT_DEFAULT);
+        if (dataSource instanceof NoDatabase) {
+            return new FencedTransactions(transaction, true, null);
+        }
         boolean isWrapped;
         try {
             isWrapped =
@@ -162,6 +166,10 @@ public final class FencedTransactions {
             throw new IllegalStateException(
                     "No transaction is open. Make the method @Transactional, and call it from another bean.");
         }
+        if (transaction.dataSource() instanceof NoDatabase) {
+            // A test on an unsupported database has no guards to pass.
+            return;
+        }
         Connection connection = transaction.connection();
         try {
             GuardSetting.clearAtEnd(transaction.manager(), connection, NonJobWrite.inTransaction(connection)::close);
@@ -186,6 +194,13 @@ public final class FencedTransactions {
             throw failure;
         }
         transaction.manager().commit(status);
+    }
+
+    /** Throws if the application has started without the runtime's database or transaction manager. */
+    void requireDatabase() {
+        if (transaction.dataSource() instanceof NoDatabase absent) {
+            throw absent.refusal();
+        }
     }
 
     /** Whether the pool's connections come from a {@link FencingDataSource}. */

@@ -14,6 +14,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
@@ -82,6 +83,9 @@ public final class FencingDataSourcePostProcessor
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        if (beans != null && bean instanceof DataSource pool && !(bean instanceof ScopedObject)) {
+            DruidPools.warnOf(beans, pool, name);
+        }
         if (bean instanceof FencingDataSource
                 || (beans != null && bean instanceof DataSource && PoolInjections.needsOwnClass(beans, bean, name))) {
             return bean;

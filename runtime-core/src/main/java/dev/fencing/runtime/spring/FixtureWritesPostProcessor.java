@@ -3,6 +3,7 @@ package dev.fencing.runtime.spring;
 import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.WriteScope;
 import dev.fencing.runtime.internal.fence.Fences;
+import dev.fencing.runtime.internal.startup.TestRunners;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -34,7 +35,7 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
      * @throws IllegalStateException unless a test runner is starting the application
      */
     public FixtureWritesPostProcessor() {
-        if (!TestFrameworks.isCalledByTest()) {
+        if (!TestRunners.isCalledByTest()) {
             throw new IllegalStateException(
                     "fencing.test.allow-fixtures lets all code outside jobs pass the guards, and no test"
                             + " has started this application. Set it only in the configuration under src/test/resources.");

@@ -50,6 +50,7 @@ final class JobInterceptor implements MethodInterceptor {
         JobMethod job = declared.method();
         String name = job.name().evaluate(invocation.getArguments(), beans);
         FencedJobs jobs = declared.jobs();
+        jobs.transactions().requireDatabase();
         Origin origin = recovery.originOf(declared, name, invocation);
         try (OwnRuns.Call own = declared.open(name, invocation)) {
             Call call = new Call(invocation, own);

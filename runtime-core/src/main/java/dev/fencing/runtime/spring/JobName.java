@@ -1,6 +1,10 @@
 package dev.fencing.runtime.spring;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +20,15 @@ import org.springframework.expression.ParserContext;
 import org.springframework.expression.common.CompositeStringExpression;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.BeanReference;
+import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * The name of a {@code @FencedJob}: text, and SpEL expressions over the method's arguments and the application's beans,
@@ -39,7 +48,7 @@ record JobName(String template, List<Expression> parts, Map<String, Integer> var
             throw new IllegalArgumentException("The name is blank. Give the job a name.");
         }
         Map<String, Integer> variables = new HashMap<>();
-        String[] names = new DefaultParameterNameDiscoverer().getParameterNames(method);
+        String[] names = parameterNames(method);
         for (int i = 0; i < method.getParameterCount(); i++) {
             variables.putIfAbsent("p" + i, i);
             if (names != null) {
@@ -56,6 +65,14 @@ record JobName(String template, List<Expression> parts, Map<String, Integer> var
             }
         }
         return new JobName(template, parts, Map.copyOf(variables));
+    }
+
+    /** The class of a repository's proxy has no names of parameters, but its interface may. */
+    static String @Nullable [] parameterNames(Method method) {
+        Class<?> type = method.getDeclaringClass();
+        return new DefaultParameterNameDiscoverer()
+                .getParameterNames(
+                        Proxy.isProxyClass(type) ? ClassUtils.getInterfaceMethodIfPossible(method, type) : method);
     }
 
     /** Returns the name if it is the same for all calls. */
@@ -94,6 +111,30 @@ record JobName(String template, List<Expression> parts, Map<String, Integer> var
                 .flatMap(JobName::variables)
                 .flatMap(variable -> Stream.ofNullable(variables.get(variable)))
                 .toList();
+    }
+
+    /** Returns the fields of parameters that the name reads, as in <code>#{#order.id}</code>, but SpEL cannot. */
+    List<Field> hiddenFields(Method method) {
+        List<Field> hidden = new ArrayList<>();
+        for (Expression part : parts) {
+            if (part instanceof SpelExpression spel
+                    && spel.getAST() instanceof CompoundExpression path
+                    && path.getChild(0) instanceof VariableReference variable
+                    && path.getChild(1) instanceof PropertyOrFieldReference property) {
+                Integer index = variables.get(variable.toStringAST().substring(1));
+                Class<?> type = index == null ? Object.class : method.getParameterTypes()[index];
+                String name = property.getName();
+                String suffix = StringUtils.capitalize(name);
+                Field field = ReflectionUtils.findField(type, name);
+                if (field != null
+                        && !Modifier.isPublic(field.getModifiers())
+                        && Stream.of(name, "get" + suffix, "is" + suffix)
+                                .noneMatch(getter -> ClassUtils.hasMethod(type, getter))) {
+                    hidden.add(field);
+                }
+            }
+        }
+        return hidden;
     }
 
     /** Returns the job's name for one call. An argument that itself contains SpEL syntax is not evaluated. */

@@ -40,7 +40,7 @@ record JobProxy(Object bean, Advised advised) {
             }
             return new JobProxy(bean, layer);
         }
-        if (!Proxies.canSubclass(bean.getClass())) {
+        if (!Proxies.canSubclassJob(bean.getClass())) {
             throw new IllegalArgumentException(
                     "A proxy cannot extend a record, or a class that is final or sealed, has a final"
                             + " method or has only private constructors. Change the class, or move the method to another bean.");
@@ -80,8 +80,7 @@ record JobProxy(Object bean, Advised advised) {
     void add(JobInterceptor interceptor) {
         List<Advisor> advisors = List.of(advised.getAdvisors());
         int position = IntStream.range(0, advisors.size())
-                .filter(i -> advisors.get(i).getAdvice() instanceof TransactionAspectSupport
-                        || DynamicDataSources.beginsTransaction(advisors.get(i).getAdvice()))
+                .filter(i -> beginsTransaction(advisors.get(i)))
                 .findFirst()
                 .orElse(advisors.size());
         for (Advisor inner : advisors.subList(position, advisors.size())) {
@@ -105,6 +104,11 @@ record JobProxy(Object bean, Advised advised) {
             }
             restoreEntry(AopProxyUtils.getSingletonTarget(proxy));
         }
+    }
+
+    static boolean beginsTransaction(Advisor advisor) {
+        return advisor.getAdvice() instanceof TransactionAspectSupport
+                || DynamicDataSources.beginsTransaction(advisor.getAdvice());
     }
 
     /**

@@ -2,11 +2,11 @@ package dev.fencing.runtime.spring;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
@@ -44,6 +44,12 @@ final class JobWarnings {
                                 + ". Use its id, as in " + expression(method, index) + ".");
             }
         }
+        for (Field field : job.name().hiddenFields(method)) {
+            LOGGER.log(
+                    Level.WARNING,
+                    subject + " will throw, because its name cannot read the field "
+                            + field.getDeclaringClass().getName() + "." + field.getName() + ". Add a public getter.");
+        }
         if (job.name().constant().isPresent() && job.options().maySkip()) {
             IntStream.range(0, types.length)
                     .filter(index -> isData(types[index]))
@@ -76,7 +82,7 @@ final class JobWarnings {
     }
 
     private static String expression(Method method, int index) {
-        String[] names = new DefaultParameterNameDiscoverer().getParameterNames(method);
+        String[] names = JobName.parameterNames(method);
         Class<?> type = method.getParameterTypes()[index];
         boolean hasId = ClassUtils.hasMethod(type, "getId") || ClassUtils.hasMethod(type, "id");
         return "#{#" + (names == null ? "p" + index : names[index]) + (hasId || NameText.refuses(type) ? ".id}" : "}");

@@ -79,7 +79,7 @@ public final class NonJobWriterPostProcessor
 
     @Override
     public Class<?> determineBeanType(Class<?> type, String name) {
-        return appliesTo(type) ? Proxies.subclassAheadOfTime(type) : type;
+        return appliesTo(type) ? Proxies.subclassAheadOfTime(type, Proxies::canSubclass) : type;
     }
 
     @Override

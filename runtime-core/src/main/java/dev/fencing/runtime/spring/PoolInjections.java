@@ -5,6 +5,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.aop.framework.Advised;
@@ -26,18 +27,24 @@ final class PoolInjections {
         if (pool instanceof Advised || PoolProxies.canSubclass(pool.getClass())) {
             return false;
         }
+        Optional<String> user = askingForClass(beans, pool, poolName);
+        user.ifPresent(name -> LOGGER.warn("The pool " + poolName + " is not wrapped, because the bean " + name
+                + " asks for its class "
+                + pool.getClass().getName() + ", which a proxy cannot extend. Only a job's own transaction is"
+                + " fenced on it, and a job with transactions = EACH is refused. Inject javax.sql.DataSource,"
+                + " and call unwrap where you need the class."));
+        return user.isPresent();
+    }
+
+    /** Returns the name of a bean that injects the pool by its class. */
+    static Optional<String> askingForClass(ConfigurableListableBeanFactory beans, Object pool, String poolName) {
         for (String name : beans.getBeanDefinitionNames()) {
             if (!name.equals(poolName)
                     && injectedTypes(beans, name).stream().anyMatch(type -> isOwnClass(type, pool))) {
-                LOGGER.warn("The pool " + poolName + " is not wrapped, because the bean " + name
-                        + " asks for its class "
-                        + pool.getClass().getName() + ", which a proxy cannot extend. Only a job's own transaction is"
-                        + " fenced on it, and a job with transactions = EACH is refused. Inject javax.sql.DataSource,"
-                        + " and call unwrap where you need the class.");
-                return true;
+                return Optional.of(name);
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     /** Returns the types of the bean's annotated fields, and of the parameters through which it may be injected. */

@@ -1,7 +1,9 @@
 package dev.fencing.runtime.spring;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
@@ -19,6 +21,8 @@ final class Proxies {
      */
     static final int ORDER = Ordered.LOWEST_PRECEDENCE - 100;
 
+    private static final String QUARTZ_JOB_BEAN = "org.springframework.scheduling.quartz.QuartzJobBean";
+
     private Proxies() {}
 
     /** Returns a subclass proxy of a bean, as yet without advice. */
@@ -33,8 +37,8 @@ final class Proxies {
      * at run time. Returns the type itself if it is a proxy already, whose advice is then extended, or if the class of
      * the proxy cannot be derived from it.
      */
-    static Class<?> subclassAheadOfTime(Class<?> type) {
-        if (Advised.class.isAssignableFrom(type) || type.isInterface() || !canSubclass(type)) {
+    static Class<?> subclassAheadOfTime(Class<?> type, Predicate<Class<?>> canSubclass) {
+        if (Advised.class.isAssignableFrom(type) || type.isInterface() || !canSubclass.test(type)) {
             return type;
         }
         return proxyClass(type);
@@ -53,15 +57,34 @@ final class Proxies {
      * run on the proxy object, whose fields are null.
      */
     static boolean canSubclass(Class<?> type) {
-        return Proxy.isProxyClass(type)
-                || (!Modifier.isFinal(type.getModifiers())
-                        && !type.isSealed()
-                        && Stream.of(type.getDeclaredConstructors())
-                                .anyMatch(each -> !Modifier.isPrivate(each.getModifiers()))
-                        && Stream.of(ReflectionUtils.getUniqueDeclaredMethods(
-                                        type, ReflectionUtils.USER_DECLARED_METHODS))
-                                .noneMatch(method ->
-                                        (method.getModifiers() & (Modifier.FINAL | Modifier.STATIC | Modifier.PRIVATE))
-                                                == Modifier.FINAL));
+        return canSubclass(type, method -> false);
+    }
+
+    /**
+     * The same for a job, which has no way to run without a proxy. A non-job writer in such a class stays without one,
+     * because a proxy would break its private handlers.
+     */
+    static boolean canSubclassJob(Class<?> type) {
+        // Spring's subclass of a @Configuration class has final methods, but the proxy extends the user's class.
+        // QuartzJobBean.execute uses no field, and the proxy passes its calls of setters and executeInternal on.
+        return canSubclass(
+                ClassUtils.getUserClass(type),
+                method -> method.getDeclaringClass().getName().equals(QUARTZ_JOB_BEAN));
+    }
+
+    private static boolean canSubclass(Class<?> type, Predicate<Method> worksOnProxy) {
+        if (Proxy.isProxyClass(type)) {
+            return true;
+        }
+        if (Modifier.isFinal(type.getModifiers())
+                || type.isSealed()
+                || Stream.of(type.getDeclaredConstructors())
+                        .allMatch(each -> Modifier.isPrivate(each.getModifiers()))) {
+            return false;
+        }
+        return Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
+                .filter(method -> (method.getModifiers() & (Modifier.FINAL | Modifier.STATIC | Modifier.PRIVATE))
+                        == Modifier.FINAL)
+                .allMatch(worksOnProxy);
     }
 }

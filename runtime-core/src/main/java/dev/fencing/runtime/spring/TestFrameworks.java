@@ -2,31 +2,15 @@ package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.WriteScope;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.Optional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Detects test runners, test transactions and mocks by name and reflection, without a dependency on them. */
+/** Detects test transactions and mocks by name and reflection, without a dependency on them. */
 final class TestFrameworks {
 
-    private static final List<String> RUNNERS =
-            List.of("org.junit.", "org.testng.", "org.springframework.test.", "io.cucumber.");
-
     private TestFrameworks() {}
-
-    /**
-     * Whether a test runner is on the call stack. Finding its jar would not be enough, since that may also be on a
-     * production class path.
-     */
-    static boolean isCalledByTest() {
-        return StackWalker.getInstance().walk(frames -> frames.anyMatch(TestFrameworks::isRunner));
-    }
-
-    static boolean isRunner(StackWalker.StackFrame frame) {
-        return RUNNERS.stream().anyMatch(frame.getClassName()::startsWith);
-    }
 
     /** Whether the thread is in the transaction of a {@code @Transactional} test. */
     static boolean isInTestTransaction() {

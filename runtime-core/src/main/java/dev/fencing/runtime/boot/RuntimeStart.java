@@ -1,0 +1,128 @@
+package dev.fencing.runtime.boot;
+
+import dev.fencing.runtime.StartupCheck;
+import dev.fencing.runtime.UnsupportedDatabaseException;
+import dev.fencing.runtime.internal.jdbc.NoDatabase;
+import dev.fencing.runtime.internal.startup.TestRunners;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.SpringProperties;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+
+/**
+ * Decides whether an application starts although a bean of the runtime cannot be created. These do:
+ *
+ * <ul>
+ *   <li>a test with {@code allow-fixtures} that has no pool, no reachable database or an unsupported one;
+ *   <li>a training run, which exits before its timers start;
+ *   <li>an application whose only jobs are Quartz classes, which it may never schedule.
+ * </ul>
+ *
+ * <p>The bean is then built on {@link NoDatabase}, so it can be injected, and each job throws.
+ */
+final class RuntimeStart {
+
+    interface Creation<T> {
+        T create() throws SQLException;
+    }
+
+    interface StandIn<T> {
+        T create(NoDatabase pool) throws SQLException;
+    }
+
+    private final ConfigurableListableBeanFactory beans;
+    private final boolean isTest;
+    private final boolean isOptional;
+    private volatile @Nullable NoDatabase absent;
+
+    RuntimeStart(ConfigurableApplicationContext context) {
+        this.beans = context.getBeanFactory();
+        this.isTest = FencingInitializer.allowsFixtures(context.getEnvironment()) && TestRunners.isCalledByTest();
+        // Spring ignores this property in the Environment, and would go on running.
+        this.isOptional = "onRefresh".equalsIgnoreCase(SpringProperties.getProperty("spring.context.exit"))
+                || beans.containsBeanDefinition(QuartzJobScan.MARKER);
+    }
+
+    /** Creates a bean, or else its stand-in. After one failure, no further bean waits for the database. */
+    <T> T create(Creation<T> real, StandIn<T> standIn) throws SQLException {
+        NoDatabase pool = absent;
+        if (pool == null) {
+            try {
+                return real.create();
+            } catch (SQLException | RuntimeException e) {
+                if (!isOptional && !(isTest && showsNoDatabase(e))) {
+                    throw e;
+                }
+                pool = new RefusingPool(e);
+                absent = pool;
+                System.getLogger(StartupCheck.class.getName())
+                        .log(Level.WARNING, pool.refusal().getMessage());
+            }
+        }
+        return standIn.create(pool);
+    }
+
+    /** Returns a bean that another one needs. Spring does not record a provider's bean for the order of shutdown. */
+    <T> T inject(ObjectProvider<T> provider, Class<T> type, String user) {
+        T bean = provider.getObject();
+        for (String name : beans.getBeanNamesForType(type, false, false)) {
+            if (beans.containsSingleton(name)
+                    && !beans.isCurrentlyInCreation(name)
+                    && bean.equals(beans.getBean(name))) {
+                beans.registerDependentBean(name, user);
+            }
+        }
+        return bean;
+    }
+
+    /** The same for the pool. If the application may do without it, this throws unless its database answers. */
+    DataSource injectPool(ObjectProvider<DataSource> provider, String user) {
+        DataSource pool = inject(provider, DataSource.class, user);
+        if (isTest || isOptional) {
+            DatabaseProbe.requireAnswer(pool);
+        }
+        return pool;
+    }
+
+    /** Any other failure is a mistake in the set-up, which a test should show. */
+    private static boolean showsNoDatabase(Exception failure) {
+        return failure instanceof UnusableDatabaseException
+                || failure instanceof UnsupportedDatabaseException
+                || (failure instanceof BeansException && !(failure instanceof NoUniqueBeanDefinitionException));
+    }
+
+    private static final class RefusingPool extends AbstractDataSource implements NoDatabase {
+        private final Exception cause;
+
+        RefusingPool(Exception cause) {
+            this.cause = cause;
+        }
+
+        @Override
+        public IllegalStateException refusal() {
+            return new IllegalStateException(
+                    "Fencing has started without a database, so every job throws until the application is restarted. The cause: "
+                            + NestedExceptionUtils.getMostSpecificCause(cause).getMessage(),
+                    cause);
+        }
+
+        @Override
+        public Connection getConnection() {
+            throw refusal();
+        }
+
+        @Override
+        public Connection getConnection(String user, String password) {
+            throw refusal();
+        }
+    }
+}
