@@ -8,7 +8,6 @@ import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.StartupCheck;
 import dev.fencing.runtime.StartupFinding;
-import dev.fencing.runtime.internal.jdbc.NoDatabase;
 import dev.fencing.runtime.internal.renewal.SeparatePool;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import dev.fencing.runtime.internal.startup.TestRunners;
@@ -51,7 +50,6 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -119,7 +117,7 @@ public final class FencingAutoConfiguration {
             throws SQLException {
         Arbiter arbiter = start.create(
                 () -> namingShardingSphere(start.injectPool(dataSource, "fencingArbiter"), properties, context),
-                FencingAutoConfiguration::standInArbiter);
+                RuntimeStart::standInArbiter);
         for (FencingListener listener : listeners.orderedStream().toList()) {
             arbiter = arbiter.withListener(listener);
         }
@@ -163,7 +161,8 @@ public final class FencingAutoConfiguration {
             RuntimeStart start)
             throws SQLException {
         return start.create(
-                () -> checkedKeeper(arbiter, bean, configured), absent -> LeaseKeeper.of(standInArbiter(absent)));
+                () -> checkedKeeper(arbiter, bean, configured),
+                absent -> LeaseKeeper.of(RuntimeStart.standInArbiter(absent)));
     }
 
     @Bean
@@ -187,7 +186,7 @@ public final class FencingAutoConfiguration {
                 () -> FencedTransactions.of(
                         start.inject(manager, PlatformTransactionManager.class, name),
                         pool(start.injectPool(dataSource, name))),
-                absent -> FencedTransactions.of(new DataSourceTransactionManager(absent), absent));
+                RuntimeStart::standInTransactions);
     }
 
     @Bean
@@ -229,10 +228,6 @@ public final class FencingAutoConfiguration {
         return dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
-    }
-
-    private static Arbiter standInArbiter(NoDatabase absent) throws SQLException {
-        return Arbiter.of(absent, JobTable.of(LeaseTableSetup.SHIPPED_NAME));
     }
 
     private static Arbiter namingShardingSphere(

@@ -1,9 +1,13 @@
 package dev.fencing.runtime.boot;
 
+import dev.fencing.runtime.Arbiter;
+import dev.fencing.runtime.JobTable;
 import dev.fencing.runtime.StartupCheck;
 import dev.fencing.runtime.UnsupportedDatabaseException;
 import dev.fencing.runtime.internal.jdbc.NoDatabase;
+import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import dev.fencing.runtime.internal.startup.TestRunners;
+import dev.fencing.runtime.spring.FencedTransactions;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,6 +21,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.SpringProperties;
 import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 /**
  * Decides whether an application starts although a bean of the runtime cannot be created. These do:
@@ -91,6 +96,14 @@ final class RuntimeStart {
             DatabaseProbe.requireAnswer(pool);
         }
         return pool;
+    }
+
+    static Arbiter standInArbiter(NoDatabase pool) throws SQLException {
+        return Arbiter.of(pool, JobTable.of(LeaseTableSetup.SHIPPED_NAME));
+    }
+
+    static FencedTransactions standInTransactions(NoDatabase pool) {
+        return FencedTransactions.of(new DataSourceTransactionManager(pool), pool);
     }
 
     /** Any other failure is a mistake in the set-up, which a test should show. */

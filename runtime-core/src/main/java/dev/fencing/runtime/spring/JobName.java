@@ -3,7 +3,6 @@ package dev.fencing.runtime.spring;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +47,7 @@ record JobName(String template, List<Expression> parts, Map<String, Integer> var
             throw new IllegalArgumentException("The name is blank. Give the job a name.");
         }
         Map<String, Integer> variables = new HashMap<>();
-        String[] names = parameterNames(method);
+        String[] names = new DefaultParameterNameDiscoverer().getParameterNames(method);
         for (int i = 0; i < method.getParameterCount(); i++) {
             variables.putIfAbsent("p" + i, i);
             if (names != null) {
@@ -65,14 +64,6 @@ record JobName(String template, List<Expression> parts, Map<String, Integer> var
             }
         }
         return new JobName(template, parts, Map.copyOf(variables));
-    }
-
-    /** The class of a repository's proxy has no names of parameters, but its interface may. */
-    static String @Nullable [] parameterNames(Method method) {
-        Class<?> type = method.getDeclaringClass();
-        return new DefaultParameterNameDiscoverer()
-                .getParameterNames(
-                        Proxy.isProxyClass(type) ? ClassUtils.getInterfaceMethodIfPossible(method, type) : method);
     }
 
     /** Returns the name if it is the same for all calls. */

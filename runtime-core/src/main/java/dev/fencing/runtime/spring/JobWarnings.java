@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
@@ -82,7 +83,7 @@ final class JobWarnings {
     }
 
     private static String expression(Method method, int index) {
-        String[] names = JobName.parameterNames(method);
+        String[] names = new DefaultParameterNameDiscoverer().getParameterNames(method);
         Class<?> type = method.getParameterTypes()[index];
         boolean hasId = ClassUtils.hasMethod(type, "getId") || ClassUtils.hasMethod(type, "id");
         return "#{#" + (names == null ? "p" + index : names[index]) + (hasId || NameText.refuses(type) ? ".id}" : "}");
