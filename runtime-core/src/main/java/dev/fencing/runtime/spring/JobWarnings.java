@@ -2,6 +2,7 @@ package dev.fencing.runtime.spring;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -43,6 +44,12 @@ final class JobWarnings {
                         subject + " will throw at every call, because a name cannot contain a " + types[index].getName()
                                 + ". Use its id, as in " + expression(method, index) + ".");
             }
+        }
+        for (Field field : job.name().hiddenFields(method)) {
+            LOGGER.log(
+                    Level.WARNING,
+                    subject + " will throw, because its name cannot read the field "
+                            + field.getDeclaringClass().getName() + "." + field.getName() + ". Add a public getter.");
         }
         if (job.name().constant().isPresent() && job.options().maySkip()) {
             IntStream.range(0, types.length)
