@@ -1,17 +1,17 @@
 package dev.fencing.code.execution;
 
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.RequestHandlers;
+import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import java.util.HashSet;
@@ -67,7 +67,9 @@ public final class Components {
     public static boolean runsAtEachCall(Member bean) {
         List<Annotation> onClass = bean.in().type().annotations();
         if (SourceText.hasModifier(bean.in().file(), bean.method().span(), "static")
-                || onClass.stream().anyMatch(each -> Attribute.constants(each, "proxyBeanMethods").contains("false"))) {
+                || onClass.stream()
+                        .anyMatch(each ->
+                                Attribute.constants(each, "proxyBeanMethods").contains("false"))) {
             return true;
         }
         // A class without an annotation may be the base of a configuration.

@@ -113,7 +113,10 @@ public final class BackgroundWork {
         return JOB_METHODS.contains(type + "." + method);
     }
 
-    /** Whether a base class of jobs has final methods, so that the runtime refuses to give its subclasses a proxy. */
+    /**
+     * Whether a base class of jobs has final methods, which a proxy cannot pass on, so that the job is better kept in
+     * another bean.
+     */
     public static boolean refusesProxy(String type) {
         return type.endsWith("QuartzJobBean") || type.endsWith("AbstractScheduledService");
     }

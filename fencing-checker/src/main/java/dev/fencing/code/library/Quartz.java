@@ -26,7 +26,8 @@ public final class Quartz {
     }
 
     public static boolean runsJob(String method, List<String> parameters) {
-        return (method.equals("execute") || method.equals("executeInternal")) && parameters.size() == 1
+        return (method.equals("execute") || method.equals("executeInternal"))
+                && parameters.size() == 1
                 && LibraryTypes.simple(parameters.get(0)).equals("JobExecutionContext");
     }
 

@@ -374,6 +374,7 @@ public final class PathFixes {
                 .map(PathStep::member)
                 .filter(messages::isAsynchronous)
                 .findFirst()
+                .or(() -> messages.handOff(chain).flatMap(messages::inheritingAsync))
                 .map(handOffs::keepInJob)
                 .orElse(
                         messages.handOff(chain)

@@ -115,6 +115,15 @@ public record PathMessages(CallGraph graph) {
         return placements.of(member).stream().anyMatch(place -> placements.leavesThread(member, place));
     }
 
+    /** Returns the callee of a step, if an annotation on another class of its hierarchy makes it asynchronous. */
+    Optional<Member> inheritingAsync(PathStep step) {
+        return step.next() instanceof PathStep.Call next
+                        && step.at() instanceof Expression.Call call
+                        && Placements.of(graph).inheritsAsync(graph.body(step.member()), call, next.callee())
+                ? Optional.of(next.callee())
+                : Optional.empty();
+    }
+
     boolean isOnOtherPool(List<PathStep> chain) {
         return chain.stream()
                 .anyMatch(step -> step.next() instanceof PathStep.Call call
@@ -139,6 +148,9 @@ public record PathMessages(CallGraph graph) {
         Member member = step.member();
         if (isAsynchronous(member)) {
             return " The thread changes at the asynchronous " + name(member) + ".";
+        } else if (inheritingAsync(step).isPresent()) {
+            return " " + name(inheritingAsync(step).orElseThrow())
+                    + " is asynchronous, because its bean has or inherits @Async.";
         }
         // An object of a task's class is no callback, and its step is the call that is given it.
         Optional<Expression.Call> call =

@@ -129,10 +129,11 @@ record CurrentJobCheck(CallGraph graph) {
 
     /** Whether a call goes to another thread, to which nothing carries the job. */
     private boolean leavesJob(Links.Link link) {
-        if (!new PathMessages(graph).isAsynchronous(link.callee())) {
+        TypedBody caller = graph.body(link.caller());
+        if (!new PathMessages(graph).isAsynchronous(link.callee())
+                && !Placements.of(graph).inheritsAsync(caller, link.call(), link.callee())) {
             return false;
         }
-        TypedBody caller = graph.body(link.caller());
         boolean bypassesProxy = caller.targets(link.call()).contains(link.callee())
                 && ProxyTracer.of(graph)
                         .withoutProxy(link.caller(), caller.receiver(link.call()))

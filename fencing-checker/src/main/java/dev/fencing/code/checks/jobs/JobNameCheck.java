@@ -3,7 +3,6 @@ package dev.fencing.code.checks.jobs;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.NameParts;
 import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.Problem;
@@ -15,20 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reports a job's name with a part that the runtime refuses at each call, such as a whole entity. */
-public record JobNameCheck(CallGraph graph) {
+record JobNameCheck(CallGraph graph) {
 
     /** Matches a parameter and its properties. Any other expression is left to the runtime. */
     private static final Pattern PART = Pattern.compile("#\\{\\s*+#(\\w++)([.\\w]*+)\\s*+}");
 
-    public void check(Member member, FileFindings findings) {
-        if (!member.method().parameters().isEmpty()) {
-            JobSettings.of(graph, member)
-                    .flatMap(this::problem)
-                    .ifPresent(each -> findings.put(each.in(member.in().file())));
-        }
-    }
-
-    private Optional<Problem> problem(JobSettings job) {
+    Optional<Problem> check(JobSettings job) {
         NameParts parts = new NameParts(graph);
         Matcher part = PART.matcher(job.text("value").orElse(""));
         while (part.find()) {

@@ -117,7 +117,7 @@ public final class JobStartCheck {
 
     private void checkDeclaration(JobSettings job, FileFindings findings) {
         Member member = job.member();
-        Stream.of(merged.check(job), lostWork.check(job), afterCommit.check(job))
+        Stream.of(merged.check(job), new JobNameCheck(graph).check(job), lostWork.check(job), afterCommit.check(job))
                 .flatMap(Optional::stream)
                 .forEach(problem -> findings.put(problem.in(member.in().file())));
         new InvalidJobCheck(graph, job).refusal().ifPresent(refusal -> {

@@ -107,9 +107,9 @@ final class LostWorkCheck {
         String wait = "ifTaken = FencedJob.IfTaken.WAIT";
         return new JobAdvice(graph)
                 .nameSuffix(job.member())
-                .map(suffix ->
-                        "Name the job \"" + name + suffix + "\"" + (isSkippingListener(job) ? ", and set " + wait : "")
-                                + ". If its calls must not overlap, keep the name and use WAIT without a minInterval.")
+                // A second call for the same row has other work, so it must not be skipped either.
+                .map(suffix -> "Name the job \"" + name + suffix + "\", and set " + wait
+                        + " without a minInterval. Calls with one key then take turns.")
                 .orElse("Set " + wait + " without a minInterval, or end the name with the id of the work.");
     }
 

@@ -8,7 +8,6 @@ import dev.fencing.code.checks.entities.OrmRules;
 import dev.fencing.code.checks.entities.OrmRules.Fault;
 import dev.fencing.code.checks.entities.OrmWrites;
 import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.jobs.JobNameCheck;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.goals.CheckedWrites;
@@ -128,7 +127,6 @@ public final class PathCheck {
                             entryPoint(route, route.verdict() != Verdict.ACCEPTED && allowed.contains(table(route)))));
             paths.steps(member).forEach(step -> list(step, findings));
             new StoredWriterCheck(graph, paths).check(member, findings);
-            new JobNameCheck(graph).check(member, findings);
             checked.mismatches(member)
                     .forEach(each -> findings.add(
                             member,
