@@ -65,7 +65,6 @@ final class RuntimeCondition extends SpringBootCondition implements Configuratio
     private static ConditionOutcome anyBean(
             ConditionContext context, String annotation, Predicate<Class<?>> hasAnnotation) {
         ConfigurableListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
-
         return Stream.of(beans.getBeanDefinitionNames())
                 .filter(name -> typeOf(beans, name).anyMatch(hasAnnotation))
                 .findFirst()
