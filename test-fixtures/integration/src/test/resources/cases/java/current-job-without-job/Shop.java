@@ -99,6 +99,7 @@ class SelfCall {
 
 @Service
 class Job {
+    // expect: UnproxiedJob
     Items items;
 
     @Scheduled(fixedDelay = 1) @FencedJob(value = "job", transactions = FencedJob.Transactions.EACH) public void run() { work(); }
