@@ -110,7 +110,6 @@ public record HandOffs(CallGraph graph) {
         Expression.Call call = task.call();
         if (task.isReceiver()) {
             return call.name().equals("start")
-                    && graph.isApplication(body.owner(call))
                     && graph.module().hasSupertype(body.owner(call), BackgroundWork::isThread);
         }
         return changesThread(body, call)

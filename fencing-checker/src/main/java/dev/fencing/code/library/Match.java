@@ -8,7 +8,7 @@ public enum Match {
     MAYBE,
     ALWAYS;
 
-    public static Match of(boolean isPossible, boolean isCertain) {
+    static Match of(boolean isPossible, boolean isCertain) {
         return isCertain ? ALWAYS : isPossible ? MAYBE : NEVER;
     }
 

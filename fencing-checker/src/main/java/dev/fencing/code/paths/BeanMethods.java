@@ -9,6 +9,7 @@ import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -139,11 +140,15 @@ final class BeanMethods {
 
     /** An entity manager is injected by the name of its persistence unit. */
     private boolean hasUnit(Member factory, String name) {
-        return graph.body(factory).syntax().calls().stream()
-                .filter(call ->
-                        call.name().equals("persistenceUnit") || call.name().equals("setPersistenceUnitName"))
-                .flatMap(call -> call.arguments().stream())
-                .anyMatch(each -> graph.module().strings(each, factory.in()).contains(name));
+        List<Expression.Call> calls = graph.body(factory).syntax().calls();
+        // A unit whose pool is set out of view counts as undeclared, and so as another pool.
+        return calls.stream().anyMatch(call -> DataSources.setsPool(call.name()))
+                && calls.stream()
+                        .filter(call -> call.name().equals("persistenceUnit")
+                                || call.name().equals("setPersistenceUnitName"))
+                        .flatMap(call -> call.arguments().stream())
+                        .anyMatch(each ->
+                                graph.module().strings(each, factory.in()).contains(name));
     }
 
     boolean hasDefaultName(Member bean) {

@@ -105,8 +105,12 @@ final class BypassedProxyCheck {
                         + origin + ".";
         List<String> known =
                 bypassedJobs.computeIfAbsent(new Call(member, call.span().start()), key -> new ArrayList<>());
-        if (!known.contains(job.in().file().path())) {
+        boolean isNew = !known.contains(job.in().file().path());
+        if (isNew) {
             known.add(job.in().file().path());
+        }
+        // The warning for one job must not hide the error for another in the same file.
+        if (isNew || isError) {
             report(member, call.span(), isError ? paths.tables(job) : Set.of(), message, fix, findings);
         }
     }

@@ -48,7 +48,11 @@ import org.jspecify.annotations.Nullable;
 public final class OtherDatabaseCheck {
 
     /** {@code member} is the method for which the choice was made, whose allowances apply. */
-    private record Cause(Member member, String file, Span at, String subject, boolean isCertain) {}
+    private record Cause(Member member, String file, Span at, String subject, boolean isCertain) {
+        Cause uncertain() {
+            return new Cause(member, file, at, subject, false);
+        }
+    }
 
     /**
      * A step on the way down from a job.
@@ -151,7 +155,11 @@ public final class OtherDatabaseCheck {
                 PathStep step = next.step();
                 boolean inTransaction = next.inTransaction()
                         || new DeclaredTransactions(graph).of(step.member()).isPresent();
-                Optional<Cause> cause = ofFactory(step).or(() -> chosenAt(next, inTransaction, keys));
+                // A transaction that began on another pool stays there, even if a later choice leads back.
+                Optional<Cause> kept = inTransaction ? next.cause().map(Cause::uncertain) : Optional.empty();
+                Optional<Cause> cause = ofFactory(step)
+                        .or(() -> chosenAt(next, inTransaction, keys))
+                        .or(() -> kept);
                 if (step.next() instanceof PathStep.Call call) {
                     paths.continuing(call)
                             .forEach(each -> pending.add(new Visit(each, cause, next.home(), inTransaction)));
