@@ -76,10 +76,10 @@ public final class ForeignFlow {
      * @param ends selects the expressions that are known to have another object
      */
     public static Optional<List<CallOperand>> calls(
-            ProgramIndex module, Mention start, Optional<String> type, Predicate<Mention> ends) {
+            ProgramIndex module, Mention start, Optional<String> type, Predicate<Mention> ends, Budget budget) {
         ForeignFlow flow = new ForeignFlow(module, FenceQuestions.NONE, start, any -> false, ends);
         type.ifPresent(flow.holders::add);
-        return Budget.separately(() -> {
+        return budget.run(() -> {
             flow.search();
             return flow.operands.stream()
                     .filter(each -> type.isEmpty() || flow.mayHaveClass(each.getKey(), each.getValue(), type.get()))

@@ -1,5 +1,6 @@
 package dev.fencing.code.execution;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.carriers.CallOperand;
@@ -23,6 +24,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -38,17 +40,20 @@ public final class BareObjects {
 
     private final CallGraph graph;
     private final ProgramIndex module;
+    private final Supplier<Budget> budgets;
     private final Map<String, Boolean> created = new HashMap<>();
     private final Map<String, Boolean> existing = new HashMap<>();
     private final IdentityHashMap<Expression, Optional<List<CallOperand>>> calls = new IdentityHashMap<>();
 
-    private BareObjects(CallGraph graph) {
+    /** Makes an object whose searches are at the expense of the given budgets. */
+    public BareObjects(CallGraph graph, Supplier<Budget> budgets) {
+        this.budgets = budgets;
         this.graph = graph;
         this.module = graph.module();
     }
 
     public static BareObjects of(CallGraph graph) {
-        return graph.module().shared(BareObjects.class, "", () -> new BareObjects(graph));
+        return graph.module().shared(BareObjects.class, "", () -> new BareObjects(graph, Budget::new));
     }
 
     /** Whether such an object of a class, or of a subclass, may be passed around. */
@@ -94,7 +99,8 @@ public final class BareObjects {
                                 module,
                                 origin,
                                 Optional.of(searched),
-                                value -> isOtherObject(value) || isThisOfSubclass(value, searched)))
+                                value -> isOtherObject(value) || isThisOfSubclass(value, searched),
+                                budgets.get()))
                 .map(all -> all.stream().filter(each -> mayBe(each, type)).toList());
     }
 

@@ -47,11 +47,15 @@ public record SecondCallers(CallGraph graph) {
 
     /** An override is known as one even without {@code @Override}, if its library is in view. */
     private boolean implementsLibrary(Member member) {
+        // An interface that extends a library's declares its own overloads, such as save(Form) beside save(T).
+        boolean mayBeOverload = !member.method().parameters().isEmpty()
+                && graph.overridden(member).anyMatch(this::hasNamesakeInLibrary);
+        return !mayBeOverload && hasNamesakeInLibrary(member);
+    }
+
+    private boolean hasNamesakeInLibrary(Member member) {
         ProgramIndex module = graph.module();
         Method method = member.method();
-        if (graph.overridden(member).findAny().isPresent()) {
-            return false;
-        }
         return module.hasSupertype(
                 member.className(),
                 type -> !graph.isApplication(type)

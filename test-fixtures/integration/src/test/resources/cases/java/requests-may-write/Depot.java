@@ -143,9 +143,11 @@ class Task implements Runnable {
     @Override @PostMapping public void run() { parcels.close(); }
 }
 
+interface Closing { void close(); }
+
 /** A request calls each of these, but so may a framework. */
 @Component
-class AlsoCalled implements AutoCloseable {
+class AlsoCalled implements AutoCloseable, Closing {
     Parcels parcels;
 
     // expect: UnfencedWrite

@@ -2,11 +2,15 @@ package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,13 +29,44 @@ record HandOffAdvice(CallGraph graph) {
     /** Returns the fix for an asynchronous method that a fenced job calls. */
     String keepInJob(Member async) {
         String name = PathMessages.name(async);
+        boolean listens = FrameworkCalls.of(graph).isListener(async);
         // A listener that merely lost @Async might run after the commit, where its writes are not stored.
         String keep = "Keep the write in the job: "
-                + (FrameworkCalls.of(graph).isListener(async)
-                        ? "make " + name + " a plain, synchronous @EventListener. The job then waits for it."
-                        : "remove the annotation that makes " + name
-                                + " asynchronous. For parallel calls, pass each to an executor through CurrentJob.carry(task), and wait for it.");
+                + (listens
+                        ? "make " + name + " a plain, synchronous @EventListener"
+                        : "remove the annotation that makes " + name + " asynchronous")
+                + ownTransaction(async)
+                + (listens
+                        ? ". The job then waits for it."
+                        : ". For parallel calls, pass each to an executor through CurrentJob.carry(task), and wait for it.");
         return new JobAdvice(graph).hasDeferredResult(async) ? keep : keep + "\nOr, give " + leaseOf(async);
+    }
+
+    /** On its caller's thread, the method would join a transaction that is read-only or over, and store nothing. */
+    private String ownTransaction(Member async) {
+        Links links = Links.of(graph);
+        if (links.above(links.to(async).stream().map(Links.Link::caller)).stream()
+                .noneMatch(this::mayDiscardWrites)) {
+            return "";
+        }
+        boolean hasTransaction = new DeclaredTransactions(graph)
+                .of(async)
+                .filter(TransactionalAnnotation::opens)
+                .isPresent();
+        return ", and give it @Transactional(propagation = Propagation."
+                + (hasTransaction ? "REQUIRES_NEW" : "NOT_SUPPORTED") + ")";
+    }
+
+    private boolean mayDiscardWrites(Member caller) {
+        return new DeclaredTransactions(graph)
+                        .of(caller)
+                        .filter(TransactionalAnnotation::mayBeReadOnly)
+                        .isPresent()
+                || FrameworkCalls.of(graph).runsAfterTransaction(caller)
+                || graph.body(caller)
+                        .syntax()
+                        .nodes(Method.class)
+                        .anyMatch(each -> SpringTransactions.followsTransaction(each.name()));
     }
 
     /** Returns how to settle an asynchronous method, or a task in another method, whoever starts it. */

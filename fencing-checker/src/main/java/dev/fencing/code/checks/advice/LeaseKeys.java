@@ -1,14 +1,20 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.WrittenRows.Rows;
 import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.summary.KeyValue;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the key for the name of a suggested lease. Two names do not fence each other, so calls with different keys
@@ -83,8 +90,34 @@ public final class LeaseKeys {
                 .parameters()
                 .get(member.positionOf(value.variable().orElseThrow()));
         NameParts parts = new NameParts(graph);
+        String key = parameter.name() + value.path();
         return parts.typeOf(member, parameter, value.path())
                 .filter(parts::isPlain)
-                .map(type -> "-#{#" + parameter.name() + value.path() + "}");
+                .map(type -> "-#{#" + (expectsNull(member, key) ? key.replace(".", "?.") + " ?: 'none'" : key) + "}");
+    }
+
+    /** A null in a name fails the call, but the method may be written to ignore a message without a key. */
+    private boolean expectsNull(Member member, String key) {
+        List<String> steps = List.of(key.split("\\.", -1));
+        return Worklist.closure(
+                        List.of(member),
+                        each -> Links.of(graph).from(each).stream().map(Links.Link::callee))
+                .stream()
+                .map(each -> graph.body(each).syntax())
+                .flatMap(syntax -> syntax.expressions().stream()
+                        .flatMap(LeaseKeys::testedForNull)
+                        .flatMap(each -> syntax.sources().ends(each).stream()))
+                .anyMatch(each ->
+                        steps.contains(Trees.nameOf(each)) || steps.contains(Names.property(Trees.methodOf(each))));
+    }
+
+    private static Stream<Expression> testedForNull(Expression test) {
+        if (test instanceof Expression.Operation comparison
+                && comparison.operands().stream().anyMatch(each -> Trees.isLiteral(each, "null"))) {
+            return comparison.operands().stream();
+        }
+        return test instanceof Expression.Call call && Containers.testsForNull(call.name())
+                ? call.arguments().stream()
+                : Stream.empty();
     }
 }

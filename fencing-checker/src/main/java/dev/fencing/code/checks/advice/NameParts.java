@@ -30,6 +30,24 @@ public record NameParts(CallGraph graph) {
         return type;
     }
 
+    /** Returns the first property of a path if a record lacks it. Another class may have a subclass with it. */
+    public Optional<String> missingProperty(Member member, Parameter parameter, String path) {
+        String name = Stream.of(path.split("\\.", -1)).skip(1).findFirst().orElse("class");
+        Known type = typeOf(member, parameter, "").flatMap(graph.module()::type).orElse(null);
+        if (type == null
+                || !type.isRecord()
+                || Set.of("class", "hashCode", "toString").contains(name)) {
+            return Optional.empty();
+        }
+        String owner = type.type().qualifiedName();
+        boolean mayExist = graph.module().fieldSignature(owner, name).isPresent()
+                || graph.module().hasSupertype(owner, each -> !each.equals(owner) && !each.startsWith("java.lang."))
+                || type.methods()
+                        .map(each -> each.method().name())
+                        .anyMatch(each -> each.equals(name) || each.endsWith(Names.capitalize(name)));
+        return mayExist ? Optional.empty() : Optional.of(type.type().name() + "." + name);
+    }
+
     /** Returns the path to the id of a type, such as {@code .feedId}. That of a plain value is empty. */
     public Optional<String> idOf(String type) {
         if (isPlain(type)) {

@@ -62,7 +62,7 @@ record AfterCommitCheck(CallGraph graph, JobStarts starts, SpringModel spring) {
                 fix(start));
     }
 
-    private String fix(Start start) {
+    String fix(Start start) {
         if (start.call().isPresent()) {
             return "Start the job in a method of another bean with @Transactional(propagation = Propagation.NOT_SUPPORTED).";
         }

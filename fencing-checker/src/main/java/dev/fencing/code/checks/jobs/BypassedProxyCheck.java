@@ -10,6 +10,7 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobStarts;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
@@ -82,9 +83,14 @@ final class BypassedProxyCheck {
                     .sorted(Comparator.comparing((BareCalls.Found each) -> !each.isCertain())
                             .thenComparing(each -> each.job().className())
                             .thenComparing(each -> each.origin().member().className()))
-                    .collect(Collectors.groupingBy(each -> each.call().member()));
+                    .collect(Collectors.groupingBy(each -> reportedAt(each).member()));
         }
         return carried;
+    }
+
+    /** A registry may be in a module that is never checked. */
+    private Mention reportedAt(BareCalls.Found found) {
+        return orm.scopes().isChecked(found.call().member()) ? found.call() : found.origin();
     }
 
     private void checkCarried(BareCalls.Found found, FileFindings findings) {
@@ -96,22 +102,24 @@ final class BypassedProxyCheck {
         }
         boolean isError = found.isCertain() && !orm.scopes().isFenced(member, call);
         String origin = PathMessages.name(found.origin().member());
+        Mention place = reportedAt(found);
+        String caller = place.member().equals(member) ? "This call" : PathMessages.name(member);
         String message =
-                "This call " + (found.isCertain() ? "runs" : "may run") + " the @FencedJob " + PathMessages.name(job)
+                caller + (found.isCertain() ? " runs" : " may run") + " the @FencedJob " + PathMessages.name(job)
                         + " on an object from " + origin + ", which has no proxy. The job then runs without its lease";
         String fix = Trees.isThis(found.origin().at())
                 ? "Do not pass this in " + origin + ". Let Spring inject the bean into the code that runs it."
                 : "Let Spring inject " + job.in().type().name() + " as a bean, instead of using the object from "
                         + origin + ".";
-        List<String> known =
-                bypassedJobs.computeIfAbsent(new Call(member, call.span().start()), key -> new ArrayList<>());
+        List<String> known = bypassedJobs.computeIfAbsent(
+                new Call(place.member(), place.at().span().start()), key -> new ArrayList<>());
         boolean isNew = !known.contains(job.in().file().path());
         if (isNew) {
             known.add(job.in().file().path());
         }
         // The warning for one job must not hide the error for another in the same file.
         if (isNew || isError) {
-            report(member, call.span(), isError ? paths.tables(job) : Set.of(), message, fix, findings);
+            report(place.member(), place.at().span(), isError ? paths.tables(job) : Set.of(), message, fix, findings);
         }
     }
 

@@ -23,6 +23,16 @@ record JobNameCheck(CallGraph graph) {
         NameParts parts = new NameParts(graph);
         Matcher part = PART.matcher(job.text("value").orElse(""));
         while (part.find()) {
+            Optional<String> missing = parameter(job.member(), part.group(1))
+                    .flatMap(parameter -> parts.missingProperty(job.member(), parameter, part.group(2)));
+            if (missing.isPresent()) {
+                return Optional.of(new Problem(
+                        Rule.LostWork,
+                        job.span(),
+                        "Each call of " + PathMessages.name(job.member()) + " throws, because its name reads "
+                                + missing.get() + ", which does not exist.",
+                        "Replace " + part.group() + " with a public property that selects the written rows."));
+            }
             Optional<String> type = parameter(job.member(), part.group(1))
                     .flatMap(parameter -> parts.typeOf(job.member(), parameter, part.group(2)))
                     .filter(parts::isRefused);

@@ -2,6 +2,7 @@ package dev.fencing.code.checks.jobs;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
@@ -186,7 +187,7 @@ public final class JobStartCheck {
                 OrmMessages.allowProxy(member, graph));
     }
 
-    private static Problem inTransaction(TypedBody body, Expression.Call call, Opener opener, Start start) {
+    private Problem inTransaction(TypedBody body, Expression.Call call, Opener opener, Start start) {
         Member member = body.member();
         boolean here = start.member().equals(member);
         String job = start.call()
@@ -219,7 +220,12 @@ public final class JobStartCheck {
                 Rule.JobInTransaction,
                 call.span(),
                 job + " starts inside " + transaction + ", so it throws IllegalStateException.",
-                Names.capitalize(fix));
+                // Without a transaction of its own, such a listener is still in the one that has committed.
+                FrameworkCalls.of(graph).runsAfterTransaction(member)
+                                && opener == Opener.METHOD_ANNOTATION
+                                && !new PathMessages(graph).isAsynchronous(member)
+                        ? afterCommit.fix(start)
+                        : Names.capitalize(fix));
     }
 
     private static boolean hasTransactionalClass(Member member) {

@@ -47,6 +47,7 @@ final class RoutingKeys {
     private final ProgramIndex module;
     private final Map<Member, Set<Span>> direct = new HashMap<>();
     private final Set<Member> changing;
+    private final boolean hasOwnRouter;
     private final Set<String> defaultKeys = new HashSet<>();
     private final Map<Member, List<Change>> changes = new HashMap<>();
 
@@ -60,7 +61,9 @@ final class RoutingKeys {
                         .named(use.at())
                         .flatMap(module::type)
                         .isEmpty());
-        Stream.concat(keyFields().flatMap(new Usages(module)::aliases), holders)
+        List<KnownField> keyFields = keyFields().toList();
+        this.hasOwnRouter = !keyFields.isEmpty();
+        Stream.concat(keyFields.stream().flatMap(new Usages(module)::aliases), holders)
                 .forEach(use -> graph.body(use.member())
                         .syntax()
                         .withUses(use.at())
@@ -105,11 +108,11 @@ final class RoutingKeys {
                         : new Change(each.call(), defaultKeyOn(method).or(each::key)));
     }
 
-    /** Whether a change leads back to the pool of the lease. */
+    /** Whether a change leads back to the pool of the lease. The primary names are those of dynamic-datasource. */
     boolean isDefault(Change change, Set<String> primary) {
         return change.key().isEmpty()
                 || constant(change.key().get())
-                        .filter(key -> defaultKeys.contains(key) || primary.contains(key))
+                        .filter(key -> defaultKeys.contains(key) || (!hasOwnRouter && primary.contains(key)))
                         .isPresent();
     }
 

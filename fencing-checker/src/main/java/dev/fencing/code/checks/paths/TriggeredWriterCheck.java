@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.paths;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
@@ -54,8 +55,10 @@ public final class TriggeredWriterCheck {
      *
      * @param isOutside whether the lease of a job that runs this place does not cover the write
      * @param isCertain whether the write is known to run on another thread, and no step on the way is a guess
+     * @param isAtLimit whether the search for what runs this place has run out of steps
      */
-    private record Visit(Member member, Optional<Expression> call, boolean isOutside, boolean isCertain) {
+    private record Visit(
+            Member member, Optional<Expression> call, boolean isOutside, boolean isCertain, boolean isAtLimit) {
         Key key() {
             return new Key(member, call.map(Expression::span), isOutside, isCertain);
         }
@@ -121,7 +124,10 @@ public final class TriggeredWriterCheck {
         Set<Key> seen = new HashSet<>();
         while (!pending.isEmpty()) {
             Visit next = pending.pop();
-            if (!seen.add(next.key())) {
+            if (next.isAtLimit()) {
+                jobs.add(next);
+                continue;
+            } else if (!seen.add(next.key())) {
                 continue;
             }
             Optional<Start> start = start(next);
@@ -136,7 +142,7 @@ public final class TriggeredWriterCheck {
                 above(next).forEach(pending::add);
             }
         }
-        jobs.sort(Comparator.comparing(each -> PathMessages.name(each.member())));
+        jobs.sort(Comparator.comparing(Visit::isAtLimit).thenComparing(each -> PathMessages.name(each.member())));
         return jobs;
     }
 
@@ -152,7 +158,8 @@ public final class TriggeredWriterCheck {
                         link.caller(),
                         Optional.of(link.call()),
                         below.isOutside() || leavesThread(link.caller(), link.places()),
-                        below.isCertain() && link.certain() && contexts.isChecked(link.caller())));
+                        below.isCertain() && link.certain() && contexts.isChecked(link.caller()),
+                        false));
         Stream<Trigger> others = Stream.concat(
                 triggers.of(member).stream(),
                 below.call().stream().flatMap(call -> triggers.ofCallbacks(member, call)));
@@ -165,7 +172,7 @@ public final class TriggeredWriterCheck {
         boolean leavesJob = switch (trigger.kind()) {
             case IN_PLACE -> false;
             case AROUND -> EntryPoints.of(graph).isJob(member);
-            case UNKNOWN_THREAD, OTHER_THREAD -> true;
+            case UNKNOWN_THREAD, OTHER_THREAD, NOT_FOLLOWED -> true;
         };
         Set<Placement> places =
                 trigger.call().map(call -> placements.of(member, call)).orElseGet(() -> placements.of(member));
@@ -173,7 +180,8 @@ public final class TriggeredWriterCheck {
                 member,
                 trigger.call(),
                 isOutside || leavesJob || leavesThread(member, places),
-                isCertain && trigger.kind() == Kind.OTHER_THREAD && contexts.isChecked(member));
+                isCertain && trigger.kind() == Kind.OTHER_THREAD && contexts.isChecked(member),
+                trigger.kind() == Kind.NOT_FOLLOWED);
     }
 
     private boolean leavesThread(Member member, Set<Placement> places) {
@@ -231,8 +239,11 @@ public final class TriggeredWriterCheck {
                     Rule.UnknownEntryPoint,
                     write.at().span(),
                     table,
-                    "The job " + PathMessages.name(job.member()) + " may trigger this write of the fenced table "
-                            + table + ", outside a lease. The @NonJobWriter on the way checks none.",
+                    (job.isAtLimit()
+                                    ? "The search for what runs this code has reached " + Budget.LIMIT + ", so any job"
+                                    : "The job " + PathMessages.name(job.member()))
+                            + " may trigger this write of the fenced table " + table
+                            + ", outside a lease. The @NonJobWriter on the way checks none.",
                     fix);
         }
     }

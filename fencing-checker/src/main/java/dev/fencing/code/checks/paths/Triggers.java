@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.paths;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
@@ -10,7 +11,6 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.execution.BareObjects;
 import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
@@ -52,7 +52,9 @@ final class Triggers {
         /** In the proxy of the trigger's method. If that is a job, this is outside its lease. */
         AROUND,
         UNKNOWN_THREAD,
-        OTHER_THREAD
+        OTHER_THREAD,
+        /** The search has run out of steps, so any job may be a trigger. */
+        NOT_FOLLOWED
     }
 
     /** A call in a member, or else all of that member. */
@@ -64,10 +66,16 @@ final class Triggers {
     private final Map<Member, List<Trigger>> ofMembers = new HashMap<>();
     private final IdentityHashMap<Expression, List<Trigger>> ofClosures = new IdentityHashMap<>();
 
+    /** One trigger leads to the next, so a single write may start a search from each callback of the program. */
+    private final Budget budget = new Budget();
+
+    private final BareObjects objects;
+
     Triggers(OrmAnalysis orm) {
         this.orm = orm;
         this.graph = orm.graph();
         this.module = graph.module();
+        this.objects = new BareObjects(graph, () -> budget);
     }
 
     List<Trigger> of(Member member) {
@@ -142,7 +150,9 @@ final class Triggers {
             return Stream.empty();
         }
         // Spring keeps a transactional listener on the publisher's thread.
-        Kind delivery = events.isRerouted() && events.runsBeforeCommit(listener) && hasAsynchronousMulticaster()
+        boolean isTransactional = !events.runsBeforeCommit(listener)
+                || graph.methodAnnotations(listener).anyMatch("TransactionalEventListener"::equals);
+        Kind delivery = events.isRerouted() && !isTransactional && hasAsynchronousMulticaster()
                 ? Kind.OTHER_THREAD
                 : Kind.IN_PLACE;
         List<Trigger> found = new ArrayList<>();
@@ -212,22 +222,39 @@ final class Triggers {
         if (graph.withOverridden(method).noneMatch(new SecondCallers(graph)::overridesLibrary)) {
             return Stream.empty();
         }
-        BareObjects objects = BareObjects.of(graph);
+
         boolean isTask = JobCode.of(module).isTask(method);
         return objects.origins(method.className())
                 .flatMap(origin -> users(
                         origin,
-                        objects.calls(origin, method.className()),
+                        objects.calls(origin, method.className())
+                                .map(calls -> calls.stream()
+                                        .filter(each -> mayRun(each, method))
+                                        .toList()),
                         isTask ? Kind.OTHER_THREAD : Kind.UNKNOWN_THREAD));
+    }
+
+    /**
+     * Without a class path, the search reaches most values of unknown type, and each call on one would be a trigger.
+     */
+    private boolean mayRun(CallOperand operand, Member method) {
+        TypedBody body = graph.body(operand.member());
+        return operand.call().name().equals(method.method().name())
+                || new HandOffs(graph).startsTask(operand)
+                || body.operands(operand.call(), operand.position(), false).stream()
+                        .map(each -> body.type(each).content())
+                        .anyMatch(type ->
+                                type.isKnown() && !type.isAny() && module.areRelated(type.name(), method.className()));
     }
 
     private List<Trigger> ofStored(Mention closure) {
         // The paths through the callback's own member are judged as usual.
         return users(
                         closure,
-                        ForeignFlow.calls(module, closure, Optional.empty(), this::isCarried),
+                        ForeignFlow.calls(module, closure, Optional.empty(), this::isCarried, budget),
                         Kind.UNKNOWN_THREAD)
-                .filter(each -> !each.member().equals(closure.member()))
+                .filter(each ->
+                        each.kind() == Kind.NOT_FOLLOWED || !each.member().equals(closure.member()))
                 .toList();
     }
 
@@ -239,11 +266,7 @@ final class Triggers {
 
     private Stream<Trigger> users(Mention object, Optional<List<CallOperand>> calls, Kind asTask) {
         if (calls.isEmpty()) {
-            // The search has run out of steps, so any job may be a user.
-            return graph.members()
-                    .filter(each -> EntryPoints.of(graph).isJob(each)
-                            && module.runTogether(each.in(), object.member().in()))
-                    .map(job -> new Trigger(job, Optional.empty(), Kind.UNKNOWN_THREAD));
+            return Stream.of(new Trigger(object.member(), Optional.empty(), Kind.NOT_FOLLOWED));
         }
         List<Trigger> found = new ArrayList<>();
         for (CallOperand each : calls.get()) {
@@ -280,6 +303,7 @@ final class Triggers {
         } else if (!body.targets(call).isEmpty()
                 || graph.isApplication(owner)
                 || Containers.onlyHoldsOrPrints(owner, call.name())
+                || Containers.returnsArgument(call.name())
                 || body.operations(call).contains(new Operation.Logs())
                 || (operand.isReceiver() && Containers.isContainer(owner))) {
             return Optional.empty();

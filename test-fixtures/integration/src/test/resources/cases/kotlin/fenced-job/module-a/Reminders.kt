@@ -23,8 +23,11 @@ class Reminders : Runnable {
         injected.run()
         executor.execute(injected)
         executor.execute(injected::run)
-        bean().run()
     }
+
+    // Spring intercepts the call of a bean method only in a configuration class.
+    // expect: UnfencedWrite
+    fun fromABeanMethod() = bean().run()
 
     @Bean
     fun bean() = Reminders()
