@@ -3,9 +3,9 @@ package com.example.desk
 import dev.fencing.annotations.FencedJob
 import java.util.concurrent.Executor
 import org.springframework.context.annotation.Bean
-import org.springframework.stereotype.Component
+import org.springframework.context.annotation.Configuration
 
-@Component
+@Configuration
 class Reminders : Runnable {
     lateinit var tickets: Tickets
     lateinit var executor: Executor
@@ -23,11 +23,8 @@ class Reminders : Runnable {
         injected.run()
         executor.execute(injected)
         executor.execute(injected::run)
+        bean().run()
     }
-
-    // Spring intercepts the call of a bean method only in a configuration class.
-    // expect: UnfencedWrite
-    fun fromABeanMethod() = bean().run()
 
     @Bean
     fun bean() = Reminders()
