@@ -180,14 +180,12 @@ public final class JavaChecker {
         this.paths =
                 new Paths(orm, new OrmRules(orm), writes::writesOf, writes::writing, writes::allows, checkedWrites);
 
-        LeaseKeys.of(orm.graph()).use(orm, paths, new MethodWrites(declaredSql, summaries));
+        MethodWrites methodWrites = new MethodWrites(declaredSql, summaries);
+        LeaseKeys.of(orm.graph()).use(orm, paths, methodWrites);
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
-        JobStartCheck jobStarts = new JobStartCheck(
-                orm,
-                paths,
-                new MethodWrites(declaredSql, summaries),
-                proofs.model().spring());
+        JobStartCheck jobStarts =
+                new JobStartCheck(orm, paths, methodWrites, proofs.model().spring());
         WorkerFacts facts = new WorkerFacts(declaredSql, declarations, summaries, proofs.model());
         ClaimEntityCheck claimEntities =
                 new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, proofs.heldRows(), facts);

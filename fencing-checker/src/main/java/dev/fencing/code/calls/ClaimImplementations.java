@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the code that implements a {@code @ClaimStatement} method. Callers believe its result too. */
+/** Finds the code that implements a {@code @ClaimStatement} method. Callers take its result for a claim too. */
 public final class ClaimImplementations {
 
     /** An overriding method, or a lambda in {@code holder}, with the expressions that it returns. */
@@ -35,20 +35,22 @@ public final class ClaimImplementations {
                             graph.subtypes(claim.className()).flatMap(type -> graph.selected(type, declared).stream()))
                     .distinct()
                     .filter(each -> !module.methods().callee(each).claims())
-                    .forEach(each -> add(new Implementation(
+                    .forEach(each -> add(
                             claim,
                             each,
                             each.method().span(),
-                            graph.results(each).map(Mention::at).toList())));
-            for (Mention lambda :
-                    claim.hasBody() ? List.<Mention>of() : Lambdas.of(module).implementing(claim.className())) {
+                            graph.results(each).map(Mention::at).toList()));
+            if (claim.hasBody()) {
+                continue;
+            }
+            for (Mention lambda : Lambdas.of(module).implementing(claim.className())) {
                 TypedBody body = graph.body(lambda.member());
                 if (new LambdaParameters(body.types()).implemented(lambda.at()).equals(Optional.of(declared))) {
-                    add(new Implementation(
+                    add(
                             claim,
                             lambda.member(),
                             lambda.at().span(),
-                            body.syntax().results(lambda.at())));
+                            body.syntax().results(lambda.at()));
                 }
             }
         }
@@ -60,8 +62,8 @@ public final class ClaimImplementations {
                 .getOrDefault(file.path(), List.of());
     }
 
-    private void add(Implementation found) {
-        byFile.computeIfAbsent(found.holder().in().file().path(), key -> new ArrayList<>())
-                .add(found);
+    private void add(Member claim, Member holder, Span code, List<Expression> results) {
+        byFile.computeIfAbsent(holder.in().file().path(), key -> new ArrayList<>())
+                .add(new Implementation(claim, holder, code, results));
     }
 }

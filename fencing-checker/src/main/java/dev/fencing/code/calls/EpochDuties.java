@@ -31,14 +31,14 @@ import java.util.stream.Stream;
  * Finds the arguments that must be the claim's epoch, although the method that their call names does not say so.
  *
  * <pre>{@code
- * port.set(sku, epoch);                            // owes the claim's epoch,
- * int set(String sku, @FencingEpoch long epoch)    // because an implementation believes it
+ * port.set(sku, epoch);                            // requires the claim's epoch,
+ * int set(String sku, @FencingEpoch long epoch)    // because an implementation marks its parameter
  * }</pre>
  *
- * <p>A method that passes its own parameter there, such as a template method or a decorator, hands the duty on to its
- * callers. The marks are not simply shared within a hierarchy, because another implementation may need no epoch. A
- * library's interface such as {@code Consumer} has any number of those, so a call through it owes nothing, and the mark
- * gets a warning instead.
+ * <p>A method that passes its own parameter there, such as a template method or a decorator, requires the epoch from
+ * its callers in turn. The marks are not simply shared within a hierarchy, because another implementation may need no
+ * epoch. A library's interface such as {@code Consumer} has any number of those, so a call through it requires nothing,
+ * and the mark gets a warning instead.
  */
 public final class EpochDuties {
 
@@ -50,7 +50,7 @@ public final class EpochDuties {
     }
 
     /**
-     * The duty of one argument.
+     * Says that one argument must be the claim's epoch.
      *
      * @param slot the parameter that takes it, and that is marked or handed on
      * @param receiver the class that the called object must be able to have
@@ -83,7 +83,7 @@ public final class EpochDuties {
                 .flatMap(each ->
                         Stream.concat(Stream.of(each), module.implementations().overrides(callee(each)).stream()))
                 .forEach(each -> index(each, pending));
-        // A name returns only for a new duty, and there are finitely many.
+        // A name returns only for a new requirement, and there are finitely many.
         while (!pending.isEmpty()) {
             String name = pending.remove();
             graph.calling(name)
@@ -98,28 +98,35 @@ public final class EpochDuties {
         return module.shared(EpochDuties.class, EpochDuties::new);
     }
 
-    /** Returns the duties of a call, apart from those that its declared method marks. */
+    /** Returns what a call requires, apart from the arguments that its declared method marks. */
     public List<Duty> at(TypedBody body, Expression.Call call) {
-        Optional<Callee> declared = body.types().callees().of(call);
-        if (call.name().equals(BodySyntax.CONSTRUCTOR)
-                || !graph.isApplication(body.owner(call))
-                || !(byName.containsKey(call.name())
-                        || declared.filter(this::mayHaveCompiledMark).isPresent())) {
+        String owner = body.owner(call);
+        if (call.name().equals(BodySyntax.CONSTRUCTOR) || !graph.isApplication(owner)) {
             return List.of();
         }
-        Set<Integer> shown = declared.map(Callee::epochs).orElse(Set.of());
+        Optional<Callee> declared = body.types().callees().of(call);
+        // Only the marks in the sources are indexed by name.
+        if (!byName.containsKey(call.name())
+                && declared.filter(this::mayHaveCompiledMark).isEmpty()) {
+            return List.of();
+        }
+        Set<Integer> marked = declared.map(Callee::epochs).orElse(Set.of());
         List<Member> reached = body.reached(call);
         boolean mayNeedNone = reached.stream()
-                .anyMatch(each -> each.hasBody() && ofCallers(each).findAny().isEmpty());
-        return reached.stream()
-                .flatMap(target -> ofCallers(target)
-                        .filter(duty -> duty.receiver().equals(target.className())
-                                || module.areRelated(duty.receiver(), body.owner(call))
-                                || !module.isSubtype(body.owner(call), target.className())))
-                .filter(duty -> !shown.contains(duty.position()))
-                .map(duty -> new Duty(duty.slot(), duty.receiver(), duty.isOptional() || mayNeedNone))
-                .distinct()
-                .toList();
+                .anyMatch(each -> each.hasBody() && ofCallers(each).isEmpty());
+        Set<Duty> found = new LinkedHashSet<>();
+        for (Member target : reached) {
+            for (Duty each : ofCallers(target)) {
+                // An inherited template method requires nothing for the step of a sibling class.
+                boolean isOfSibling = !each.receiver().equals(target.className())
+                        && !module.areRelated(each.receiver(), owner)
+                        && module.isSubtype(owner, target.className());
+                if (!isOfSibling && !marked.contains(each.position())) {
+                    found.add(new Duty(each.slot(), each.receiver(), each.isOptional() || mayNeedNone));
+                }
+            }
+        }
+        return List.copyOf(found);
     }
 
     /** Whether a library's interface lets code call a method without seeing what it asks of its callers. */
@@ -140,12 +147,12 @@ public final class EpochDuties {
                                 && body.types().callees().fits(call, method)));
     }
 
-    /** Returns the methods of a name that believe a parameter, or hand it on to one that does. */
+    /** Returns the methods of a name that mark a parameter, or pass it on to one that does. */
     public Set<Member> named(String name) {
         return byName.getOrDefault(name, Set.of());
     }
 
-    /** Returns the members with a call that has a duty. */
+    /** Returns the members with a call that requires an epoch. */
     public Set<Member> callers() {
         return callers;
     }
@@ -168,12 +175,12 @@ public final class EpochDuties {
         return false;
     }
 
-    /** Whether a method has duties for its callers only because it hands a parameter on. */
+    /** Whether a method requires an epoch because it hands a parameter on. */
     public boolean handsOn(Member method) {
         return handedOn.containsKey(method);
     }
 
-    /** Returns the duties of a method's marks. Its body also believes those of the methods that it overrides. */
+    /** Returns what a method's marks require, including those of the methods that it overrides. */
     public List<Duty> marks(Member method) {
         return own.computeIfAbsent(
                 method,
@@ -187,8 +194,9 @@ public final class EpochDuties {
                         .toList());
     }
 
-    private Stream<Duty> ofCallers(Member method) {
-        return Stream.concat(marks(method).stream(), handedOn.getOrDefault(method, Map.of()).keySet().stream());
+    private List<Duty> ofCallers(Member method) {
+        return Stream.concat(marks(method).stream(), handedOn.getOrDefault(method, Map.of()).keySet().stream())
+                .toList();
     }
 
     private void handOn(TypedBody body, Expression.Call call, Deque<String> pending) {
@@ -196,7 +204,7 @@ public final class EpochDuties {
         Map<Integer, List<Integer>> parameters = new HashMap<>();
         for (Duty duty : at(body, call)) {
             callers.add(caller);
-            // A template method believes only in the subclass that has the mark.
+            // A template method requires the epoch only in the subclass that has the mark.
             String receiver = Trees.isThis(body.receiver(call)) && module.isSubtype(duty.receiver(), caller.className())
                     ? duty.receiver()
                     : caller.className();

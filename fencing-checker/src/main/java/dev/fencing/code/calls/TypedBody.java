@@ -17,6 +17,7 @@ import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -134,17 +135,12 @@ public final class TypedBody {
     }
 
     private Predicate<Member> fitsReceiver(Expression receiver) {
-        List<Expression> objects = syntax.sources().ends(receiver).stream()
-                .map(end -> types.ownField(end)
-                        .filter(each -> each.field().isFinal() && each.in().isSame(member.in()))
-                        .flatMap(each -> each.field().initializer())
-                        .orElse(end))
-                .toList();
+        List<Optional<String>> created =
+                syntax.sources().ends(receiver).stream().map(this::createdClass).toList();
         // The class is known exactly, as in: final Port dry = new DryRun().
-        if (!objects.isEmpty()
-                && objects.stream().allMatch(each -> createdClass(each).isPresent())) {
-            return method -> objects.stream()
-                    .anyMatch(each -> module.isSubtype(createdClass(each).orElseThrow(), method.className()));
+        if (!created.isEmpty() && !created.contains(Optional.<String>empty())) {
+            return method ->
+                    created.stream().anyMatch(each -> module.isSubtype(each.orElseThrow(), method.className()));
         }
         // The inferred type of "flag ? print : clear" is only that of its first branch.
         if (types.alternatives(receiver).count() > 1) {
@@ -154,30 +150,38 @@ public final class TypedBody {
     }
 
     private Optional<String> createdClass(Expression value) {
-        return value instanceof Expression.New created && created.body().isEmpty()
-                ? Optional.of(module.qualified(created.type(), member.in()))
-                        .filter(type -> module.type(type).isPresent()
-                                && syntax.localType(created.type()).isEmpty())
+        Expression object = types.ownField(value)
+                .filter(each -> each.field().isFinal() && each.in().isSame(member.in()))
+                .flatMap(each -> each.field().initializer())
+                .orElse(value);
+        if (!(object instanceof Expression.New created) || created.body().isPresent()) {
+            return Optional.empty();
+        }
+        String type = module.qualified(created.type(), member.in());
+        return module.type(type).isPresent() && syntax.localType(created.type()).isEmpty()
+                ? Optional.of(type)
                 : Optional.empty();
     }
 
     private Stream<Member> implementations(Expression.Call call) {
         String owner = owner(call);
-        boolean isOwn = graph.isApplication(owner);
-        Stream<Member> others = !isVirtual(call)
-                ? Stream.empty()
-                : module.implementations().subclasses(owner).stream()
-                        .filter(in ->
-                                !isOwn || module.type(in.type().qualifiedName()).isEmpty())
-                        .flatMap(Known::methods)
-                        .filter(each ->
-                                each.method().name().equals(call.name()) && module.runTogether(member.in(), each.in()));
-        Stream<Member> compiled = stored(StaticType.of(owner)).isPresent()
-                ? Stream.empty()
-                : targets(call).stream()
-                        .flatMap(graph::compiledImplementations)
-                        .filter(each -> module.isSubtype(each.className(), owner));
-        return Stream.concat(targets(call).stream(), Stream.concat(others, compiled));
+        List<Member> found = new ArrayList<>(targets(call));
+        for (Known in : isVirtual(call) ? module.implementations().subclasses(owner) : List.<Known>of()) {
+            // The targets already have the overrides in the named subclasses of the application's types.
+            if (!graph.isApplication(owner)
+                    || module.type(in.type().qualifiedName()).isEmpty()) {
+                in.methods()
+                        .filter(each -> each.method().name().equals(call.name()) && module.runTogether(member.in(), in))
+                        .forEach(found::add);
+            }
+        }
+        if (stored(StaticType.of(owner)).isEmpty()) {
+            targets(call).stream()
+                    .flatMap(graph::compiledImplementations)
+                    .filter(each -> module.isSubtype(each.className(), owner))
+                    .forEach(found::add);
+        }
+        return found.stream();
     }
 
     /** Returns the targets of a call that have code. */

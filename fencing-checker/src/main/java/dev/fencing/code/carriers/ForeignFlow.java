@@ -36,29 +36,19 @@ public final class ForeignFlow {
     final FenceQuestions fences;
 
     private final SearchPlace start;
-    private final Predicate<Mention> ends;
     private final Predicate<Span> judged;
     private final Set<Map.Entry<SearchPlace, Integer>> operands = new LinkedHashSet<>();
     private final Set<SearchPlace> seen = new HashSet<>();
     private final Set<Map.Entry<SearchPlace, Integer>> inputs = new HashSet<>();
     private final Deque<Runnable> pending = new ArrayDeque<>();
     private Optional<Member> presenter = Optional.empty();
+    private Predicate<Mention> ends = any -> false;
 
     /**
      * Prepares a search. It ends at the expressions of the same member for which {@code judged} holds, because they
      * have a finding or a search of their own.
      */
     public ForeignFlow(ProgramIndex module, FenceQuestions fences, Mention start, Predicate<Span> judged) {
-        this(module, fences, start, judged, any -> false);
-    }
-
-    private ForeignFlow(
-            ProgramIndex module,
-            FenceQuestions fences,
-            Mention start,
-            Predicate<Span> judged,
-            Predicate<Mention> ends) {
-        this.ends = ends;
         this.module = module;
         this.graph = CallGraph.of(module);
         this.frames = new Frames(graph);
@@ -77,7 +67,8 @@ public final class ForeignFlow {
      */
     public static Optional<List<CallOperand>> calls(
             ProgramIndex module, Mention start, Optional<String> type, Predicate<Mention> ends, Budget budget) {
-        ForeignFlow flow = new ForeignFlow(module, FenceQuestions.NONE, start, any -> false, ends);
+        ForeignFlow flow = new ForeignFlow(module, FenceQuestions.NONE, start, any -> false);
+        flow.ends = ends;
         type.ifPresent(flow.holders::add);
         return budget.run(() -> {
             flow.search();

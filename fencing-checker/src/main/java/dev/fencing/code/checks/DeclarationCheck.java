@@ -50,7 +50,7 @@ record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWr
     }
 
     private void checkRequests(SourceFile file, FileFindings findings) {
-        TableDeclarations.admittingRequestsInVain(module, file)
+        TableDeclarations.withInvalidRequestsMayWrite(module, file)
                 .forEach(declaration -> findings.put(new Problem(
                                 Rule.InvalidAllowance,
                                 declaration.span(),

@@ -126,16 +126,15 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /** Records the arguments that are epochs only to an implementation, or to a method further on. */
-    void owed(Expression.Call call, IntFunction<Value> values) {
+    void recordRequired(Expression.Call call, IntFunction<Value> values) {
         Map<Integer, List<EpochDuties.Duty>> byPosition = EpochDuties.of(body.module()).at(body.typed(), call).stream()
                 .collect(Collectors.groupingBy(EpochDuties.Duty::position, TreeMap::new, Collectors.toList()));
         byPosition.forEach((position, duties) -> {
             for (Expression argument : body.typed().operands(call, position, false)) {
                 Value value = values.apply(position);
                 if (!value.isClaim()) {
-                    body.owed()
-                            .add(new MethodState.Owed(
-                                    call, argument, duties, value.origin(evaluator.written(argument.span()))));
+                    Provenance source = value.origin(evaluator.written(argument.span()));
+                    body.owed().add(new MethodState.Owed(call, argument, duties, source));
                 }
             }
         });
@@ -151,22 +150,26 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                                 && !body.module().methods().bodies(callee).isEmpty()));
     }
 
-    /** The number of an external arbiter is believed in a lock handle, as it is when it is returned by itself. */
+    /** Whether a claim method wraps the number of its external arbiter in an object, such as a lock handle. */
     private boolean wrapsIssued(Callee callee, Expression number) {
-        BodySyntax syntax = body.types().syntax();
-        return (callee.name().equals(BodySyntax.CONSTRUCTOR)
-                        || (!callee.isFencedWrite() && callee.result().equals(callee.owner())))
-                && body.place()
+        boolean makesObject = callee.name().equals(BodySyntax.CONSTRUCTOR)
+                || (!callee.isFencedWrite() && callee.result().equals(callee.owner()));
+        if (!makesObject
+                || body.place()
                         .member()
                         .flatMap(body.module().methods()::externalArbiter)
-                        .isPresent()
-                && syntax.sources().ends(number).stream()
-                        .allMatch(end -> end instanceof Expression.Call
-                                || syntax.inputOf(end).isPresent())
-                && syntax.sources().ends(number).stream()
-                        .flatMap(syntax::chain)
-                        .map(Trees::methodOf)
-                        .noneMatch(name -> ExternalEffects.isNondeterministic(name) || JavaTime.readsClock(name));
+                        .isEmpty()) {
+            return false;
+        }
+        BodySyntax syntax = body.types().syntax();
+        // An arbiter answers in a call or a callback. A clock or a random number is no arbiter.
+        return syntax.sources().ends(number).stream()
+                .allMatch(end ->
+                        (end instanceof Expression.Call || syntax.inputOf(end).isPresent())
+                                && syntax.chain(end)
+                                        .map(Trees::methodOf)
+                                        .noneMatch(name ->
+                                                ExternalEffects.isNondeterministic(name) || JavaTime.readsClock(name)));
     }
 
     private boolean isTicket(Callee callee, int index) {

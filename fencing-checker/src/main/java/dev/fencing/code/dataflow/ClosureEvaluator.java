@@ -118,15 +118,10 @@ final class ClosureEvaluator implements Closures {
         body.variables().open();
         for (int i = 0; i < lambda.parameters().size(); i++) {
             Parameter parameter = lambda.parameters().get(i);
-            code.declare(
-                            parameter,
-                            i < arguments.size() && !isEpoch(implemented, i)
-                                    ? arguments.get(i)
-                                    : passed(
-                                            parameter,
-                                            isEpoch(implemented, i) || isCheckedAtCalls(lambda, parameter),
-                                            false))
-                    .read();
+            Value value = i < arguments.size() && !isEpoch(implemented, i)
+                    ? arguments.get(i)
+                    : passed(parameter, isEpoch(implemented, i) || isCheckedAtCalls(lambda, parameter), false);
+            code.declare(parameter, value).read();
         }
         new ClaimLoops(body).check(lambda.parameters(), lambda.body(), lambda.span());
         Value result = Lattice.joinAll(code.solve(graph, false), lambda.span());
@@ -156,14 +151,9 @@ final class ClosureEvaluator implements Closures {
             for (Parameter parameter : method.parameters()) {
                 boolean statement = parameter.type().endsWith("Statement") && first.isPresent();
                 boolean epoch = isEpoch(declared, values.size());
-                values.add(
-                        statement
-                                ? first.get()
-                                : passed(
-                                        parameter,
-                                        epoch,
-                                        declared.flatMap(body.module().methods()::declaration)
-                                                .isPresent()));
+                boolean hasKnownCalls =
+                        declared.flatMap(body.module().methods()::declaration).isPresent();
+                values.add(statement ? first.get() : passed(parameter, epoch, hasKnownCalls));
             }
             if (first.isPresent()) {
                 code.invoke(method, values, false);
@@ -193,15 +183,10 @@ final class ClosureEvaluator implements Closures {
         Stream<String> parents = body.types().syntax().container(type).orElse(null) instanceof Expression.New made
                 ? Stream.of(made.type())
                 : type.supertypes().stream().map(WrittenType::name);
+        Methods methods = body.module().methods();
+        int count = method.parameters().size();
         return Methods.first(
-                parents.flatMap(written -> body
-                                .module()
-                                .methods()
-                                .method(
-                                        body.qualified(written),
-                                        method.name(),
-                                        method.parameters().size())
-                                .stream())
+                parents.flatMap(each -> methods.method(body.qualified(each), method.name(), count).stream())
                         .toList());
     }
 

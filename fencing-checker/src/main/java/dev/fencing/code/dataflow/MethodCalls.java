@@ -109,7 +109,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
     private void passEpochs(Expression.Call call, Optional<Callee> callee, List<Value> values) {
         Arguments arguments = new Arguments(body, evaluator);
         callee.ifPresent(known -> arguments.passed(known, known.name(), call.arguments(), values));
-        arguments.owed(call, values::get);
+        arguments.recordRequired(call, values::get);
         body.callees().constructor(call).ifPresent(known -> {
             arguments.passed(known, Names.simple(known.owner()), call.arguments(), values);
             body.delegations().put(known, values);

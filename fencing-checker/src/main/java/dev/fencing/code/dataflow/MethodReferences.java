@@ -42,7 +42,8 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         Optional<Callee> referenced = body.callees().of(reference);
         referenced.ifPresent(callee -> passEpochs(reference, callee, first));
         referenced.ifPresent(callee -> new Arguments(body, evaluator)
-                .owed(body.types().syntax().asCall(reference), index -> argument(reference, callee, index, first)));
+                .recordRequired(
+                        body.types().syntax().asCall(reference), index -> argument(reference, callee, index, first)));
         List<Operation> operations = body.callees().operations(reference);
         body.calls()
                 .put(

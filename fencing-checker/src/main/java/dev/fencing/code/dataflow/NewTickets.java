@@ -13,7 +13,9 @@ import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.types.FreshValues;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.Expansion;
+import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -41,21 +43,25 @@ final class NewTickets {
 
     boolean isOne(MethodState body, Expression code, Value value) {
         Optional<Member> member = body.place().member();
+        if (member.isEmpty()
+                || !ClaimCallers.of(module).has(member.get().method().name())) {
+            return false;
+        }
         BodySyntax syntax = body.types().syntax();
         // The ticket may be a component of the object that the claim is given.
         Expression whole =
                 code instanceof Expression.Call call && call.arguments().isEmpty()
                         ? call.receiver().flatMap(syntax::initialValue).orElse(code)
                         : code;
-        return member.isPresent()
-                && ClaimCallers.of(module).has(member.get().method().name())
-                && (body.place().claims()
-                        || passedToClaims(syntax).contains(code.span())
-                        || passedToClaims(syntax).contains(whole.span()))
-                // SQL with a ticket in it stays SQL.
-                && Value.DeclaredText.textOf(value).stream()
-                        .flatMap(Expansion::strings)
-                        .noneMatch(text -> text.matches("(?s).*[\\s'].*"))
+        if (!body.place().claims()
+                && Collections.disjoint(passedToClaims(syntax), List.of(code.span(), whole.span()))) {
+            return false;
+        }
+        // SQL with a ticket in it stays SQL.
+        boolean isSql = Value.DeclaredText.textOf(value).stream()
+                .flatMap(Expansion::strings)
+                .anyMatch(text -> text.matches("(?s).*[\\s'].*"));
+        return !isSql
                 && body.types().of(code).map(types::isTicket).orElse(true)
                 && isFresh(new Mention(member.get(), code));
     }

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.models.mapping.Converters;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -44,11 +45,8 @@ record ResultOrigins(
                         || ClaimCallers.of(body.module()).has(callee.name())
                         || IntStream.range(0, arguments.size()).anyMatch(i -> objects.carries(callee, i)));
         if (body.module().methods().namedBodies(callee).isEmpty()) {
-            if (objects.carries(type)
-                    && body.module()
-                            .type(callee.owner())
-                            .filter(in -> Converters.isOne(body.module(), in))
-                            .isPresent()) {
+            Optional<Known> owner = body.module().type(callee.owner());
+            if (objects.carries(type) && owner.isPresent() && Converters.isConverter(body.module(), owner.get())) {
                 return firstForeign(arguments.stream()).or(() -> ofCopy(call, type, arguments));
             }
             // Without a body there is no summary, but a repository's query is known to read rows.
@@ -79,7 +77,7 @@ record ResultOrigins(
         return mayHaveOtherEpoch ? Optional.empty() : Optional.of(Value.claim());
     }
 
-    /** A generated copy is believed only if its source is: a marked field does not make a number the claim's. */
+    /** A generated copy has the claim's epoch only if its source has. A mark on the copy's field proves nothing. */
     private Optional<Value> ofCopy(Expression.Call call, StaticType type, List<Value> arguments) {
         if (body.place().claims()
                 || arguments.stream().anyMatch(EpochResults::isClaimed)

@@ -80,7 +80,7 @@ public final class TableDeclarations {
     }
 
     /** Returns the declarations in a file that have {@code requestsMayWrite}, although their fence rules that out. */
-    public static Stream<Annotation> admittingRequestsInVain(ProgramIndex module, SourceFile file) {
+    public static Stream<Annotation> withInvalidRequestsMayWrite(ProgramIndex module, SourceFile file) {
         ClassMappings mapping = new ClassMappings(module);
         return Stream.concat(
                         mapping.declarations(file.packageAnnotations(), new Known(file, packageOf(file))),

@@ -39,7 +39,7 @@ public record EntityTypes(CallGraph graph, FencedEntities entities) {
                 && targets.stream()
                         .allMatch(each -> !each.hasBody()
                                 && mappingTargets(each).isEmpty()
-                                && Converters.isOne(graph.module(), each.in()));
+                                && Converters.isConverter(graph.module(), each.in()));
     }
 
     static List<Origin> mappingTargets(Member member) {

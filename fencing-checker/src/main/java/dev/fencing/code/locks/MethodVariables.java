@@ -77,12 +77,13 @@ final class MethodVariables {
 
     private List<Expression> findChanges(Object declaration) {
         return scopes.uses(declaration).stream()
-                .flatMap(use -> scopes
-                        .change(use)
-                        .or(() -> scopes.calledOn(use).filter(MethodVariables::mayAddElement))
-                        .or(() -> Optional.of(use).filter(this::isExtendedElsewhere))
-                        .stream())
+                .flatMap(use -> scopes.change(use).or(() -> addition(use)).stream())
                 .toList();
+    }
+
+    private Optional<? extends Expression> addition(Expression list) {
+        Optional<Expression.Call> call = scopes.calledOn(list).filter(MethodVariables::mayAddElement);
+        return call.isEmpty() && isExtendedElsewhere(list) ? Optional.of(list) : call;
     }
 
     /** Whether a list may get an element through a copy of its variable, or in a method to which it is passed. */

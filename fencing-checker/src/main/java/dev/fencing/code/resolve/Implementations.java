@@ -43,24 +43,29 @@ public final class Implementations {
             return List.of();
         }
         return subclasses(open.owner()).stream()
-                // A class may implement an interface with a method that it inherits from a class which does not.
-                .flatMap(heir -> module.hierarchy(heir).stream()
-                        .filter(in -> in.isSame(heir)
-                                || !(in.isInterface()
-                                        || module.areRelated(in.type().qualifiedName(), open.owner())))
-                        .map(in -> in.methods()
-                                .filter(method -> module.methods()
-                                                .overrides(
-                                                        method,
-                                                        open,
-                                                        heir.type().qualifiedName())
-                                        && method.hasBody())
-                                .toList())
-                        .filter(found -> !found.isEmpty())
-                        .limit(1)
-                        .flatMap(List::stream))
+                .flatMap(subclass -> overridesFor(subclass, open).stream())
                 .distinct()
                 .toList();
+    }
+
+    private List<Member> overridesFor(Known subclass, Callee open) {
+        String name = subclass.type().qualifiedName();
+        for (Known in : module.hierarchy(subclass)) {
+            // A class may implement an interface with a method that it inherits from a class which does not.
+            boolean isUnrelatedBase =
+                    !in.isInterface() && !module.areRelated(in.type().qualifiedName(), open.owner());
+            if (!in.isSame(subclass) && !isUnrelatedBase) {
+                continue;
+            }
+            List<Member> found = in.methods()
+                    .filter(method -> module.methods().overrides(method, open, name) && method.hasBody())
+                    .toList();
+            if (!found.isEmpty()) {
+                // The nearest method hides those further up.
+                return found;
+            }
+        }
+        return List.of();
     }
 
     /** Returns the named, local and anonymous classes that extend a type. */

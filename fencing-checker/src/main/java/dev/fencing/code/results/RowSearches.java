@@ -4,7 +4,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import java.util.Optional;
 
-/** Knows the conditions of one body that look for the row of a write. */
+/** Knows the conditions of one body that test whether the row of a write has been deleted. */
 @FunctionalInterface
 public interface RowSearches {
     RowSearches NONE = (write, condition) -> Optional.empty();

@@ -316,12 +316,9 @@ public final class BodySyntax {
         return variable(name).flatMap(LocalVariable::initialValue);
     }
 
-    /**
-     * Returns the initial value of a variable that is used only here, so nothing has changed it, or else the
-     * expression.
-     */
+    /** Replaces a variable with its initial value if this is its only use, so that nothing can have changed it. */
     public Expression inlined(Expression value) {
-        return initialValue(value).filter(any -> usesOf(value).count() == 1).orElse(value);
+        return usesOf(value).count() == 1 ? initialValue(value).orElse(value) : value;
     }
 
     /** Returns the expressions that a method, lambda, method reference, anonymous class or switch returns. */

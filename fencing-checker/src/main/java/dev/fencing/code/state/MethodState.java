@@ -53,7 +53,7 @@ public final class MethodState {
      */
     public record Handed(Callee to, int position, Span at, Provenance source) {}
 
-    /** An argument that a method believes to be the epoch, although the method that the call names does not say so. */
+    /** An argument that must be the claim's epoch, although the method that the call names does not mark it. */
     public record Owed(Expression.Call call, Expression argument, List<EpochDuties.Duty> duties, Provenance source) {
         /** Whether the declared parameter has a type variable, so that the argument need not be a number at all. */
         public boolean isGeneric(MethodState in) {

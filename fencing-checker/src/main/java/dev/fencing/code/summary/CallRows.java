@@ -36,7 +36,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds the row that a call writes or looks for, in terms of the calling method's variables. */
+/**
+ * Finds the row that a call writes or looks for. It binds the calling method's variables to the {@link SelectedRows} of
+ * the statement, so that {@link RowLookups} can compare the rows of two calls.
+ */
 public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, List<SqlUse>> declared) {
 
     /** The rows of a table with these values. A value that is not known is empty. */
@@ -55,7 +58,7 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
     }
 
     /** A query for a row, with what it gives if there is none. */
-    record Search(Row row, NoRow otherwise) {}
+    record Lookup(Row row, NoRow otherwise) {}
 
     /** A statement, with the method whose variables are bound to it. */
     private record Bound(Member member, SqlUse use, ParsedSql sql) {}
@@ -70,33 +73,35 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
         if (!statements(body, call).isEmpty()) {
             return executed(body, call).flatMap(this::written);
         }
-        TypedBody caller = graph.body(body.types().member());
+        TypedBody caller = body.typed();
         return target(caller, call)
                 .filter(visited::add)
                 .flatMap(callee -> writtenIn(callee, visited).map(row -> row.at(caller, call, graph.body(callee))));
     }
 
     /** Returns the row that a library, a mapper or a repository looks for in this call. */
-    Optional<Search> searched(MethodState body, Expression.Call call) {
+    Optional<Lookup> lookedUp(MethodState body, Expression.Call call) {
         if (!statements(body, call).isEmpty()) {
             Operation.Outcome outcome = body.executedBy(call).get(0).outcome();
             return executed(body, call)
-                    .flatMap(query -> searched(query, output -> NoRow.ofLibrary(body.types(), call, outcome, output)));
+                    .flatMap(query -> lookedUp(query, output -> NoRow.ofLibrary(body.types(), call, outcome, output)));
         }
-        TypedBody caller = graph.body(body.types().member());
+        TypedBody caller = body.typed();
         if (caller.targets(call).isEmpty()) {
             return derived(caller, call);
         }
-        return target(caller, call).filter(method -> !method.hasBody()).flatMap(method -> {
-            Callee callee = graph.module().methods().callee(method);
-            return declared.apply(callee).isEmpty()
-                    ? derived(caller, call)
-                    : only(method, declared.apply(callee))
-                            .flatMap(query ->
-                                    searched(query, output -> NoRow.ofDeclared(graph.module(), callee, output)))
-                            .map(found ->
-                                    new Search(found.row().at(caller, call, graph.body(method)), found.otherwise()));
-        });
+        Member method = target(caller, call).orElse(null);
+        if (method == null || method.hasBody()) {
+            return Optional.empty();
+        }
+        Callee callee = graph.module().methods().callee(method);
+        List<SqlUse> queries = declared.apply(callee);
+        if (queries.isEmpty()) {
+            return derived(caller, call);
+        }
+        return only(method, queries)
+                .flatMap(query -> lookedUp(query, output -> NoRow.ofDeclared(graph.module(), callee, output)))
+                .map(found -> new Lookup(found.row().at(caller, call, graph.body(method)), found.otherwise()));
     }
 
     /** Returns the one method that a call runs, unless a cache or a fallback may answer for it. */
@@ -130,7 +135,7 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
                 .filter(row -> epochColumn(row).isPresent());
     }
 
-    private Optional<Search> searched(Bound query, Function<ClaimOutput, NoRow> otherwise) {
+    private Optional<Lookup> lookedUp(Bound query, Function<ClaimOutput, NoRow> otherwise) {
         return SelectedRows.lookup(query.sql()).flatMap(lookup -> {
             Optional<Entity> entity = entity(lookup.rows(), query);
             Row row = row(lookup.rows(), query);
@@ -140,13 +145,13 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
                     .map(name -> row.key().containsKey(name) || epochColumn(row).equals(Optional.of(name)))
                     .orElse(true);
             return hasValue && entity.map(this::showsEveryRow).orElse(true)
-                    ? Optional.of(new Search(row, otherwise.apply(lookup.output())))
+                    ? Optional.of(new Lookup(row, otherwise.apply(lookup.output())))
                     : Optional.empty();
         });
     }
 
     /** Spring Data derives {@code existsById}, {@code findById} and {@code existsByShopAndSku} from their names. */
-    private Optional<Search> derived(TypedBody caller, Expression.Call call) {
+    private Optional<Lookup> derived(TypedBody caller, Expression.Call call) {
         Optional<Entity> entity = caller.stored(caller.type(caller.receiver(call)))
                 .flatMap(type -> Entities.of(graph.module()).of(type.name()))
                 .filter(this::showsEveryRow);
@@ -177,7 +182,7 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
                     KeyValue.of(caller, call.arguments().get(i)),
                     (one, other) -> Optional.empty());
         }
-        return table(entity.get()).map(table -> new Search(new Row(table, key), exists ? NoRow.FALSE : NoRow.EMPTY));
+        return table(entity.get()).map(table -> new Lookup(new Row(table, key), exists ? NoRow.FALSE : NoRow.EMPTY));
     }
 
     private Row row(SelectedRows rows, Bound statement) {
@@ -203,17 +208,22 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
                             .findFirst())
                     .map(own -> KeyValue.of(body.syntax().declaredBy(own)));
         }
-        return bound.filter(SqlUse.Bound::exact)
+        Expression argument = bound.filter(SqlUse.Bound::exact)
                 .flatMap(each -> summaries
                         .body(graph.module().methods().callee(member))
                         .flatMap(state -> new ClaimValues(state).traced())
                         .flatMap(values -> values.argumentAt(each.at())))
-                .filter(argument -> !Containers.isContainer(body.type(argument).name())
-                        && !graph.isApplication(body.type(argument).name()))
-                // A statement that is prepared step by step may have been bound before its variable changed.
-                .filter(argument -> !body.syntax().isReassigned(argument)
-                        || statement.use().at().contains(argument.span()))
-                .flatMap(argument -> KeyValue.of(body, argument));
+                .orElse(null);
+        if (argument == null) {
+            return Optional.empty();
+        }
+        String type = body.type(argument).name();
+        // A statement that is prepared step by step may have been bound before its variable changed.
+        boolean mayBeOutdated =
+                body.syntax().isReassigned(argument) && !statement.use().at().contains(argument.span());
+        return Containers.isContainer(type) || graph.isApplication(type) || mayBeOutdated
+                ? Optional.empty()
+                : KeyValue.of(body, argument);
     }
 
     private Optional<Bound> executed(MethodState body, Expression call) {
@@ -234,18 +244,19 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
                 : Optional.empty();
     }
 
-    /** The query of a subclass also tests the discriminator. */
     private boolean showsEveryRow(Entity entity) {
         List<Known> types = mappedTypes(entity).toList();
-        return table(entity).isPresent()
-                && types.stream()
-                                .filter(type -> Trees.hasAnnotation(type.type().annotations(), "Entity"))
-                                .count()
-                        <= 1
-                && Stream.concat(
-                                types.stream().flatMap(type -> type.type().annotations().stream()),
-                                attributes(entity).flatMap(each -> each.annotations().stream()))
-                        .noneMatch(each -> EntityMapping.hidesRows(Names.simple(each.type())));
+        long entities = types.stream()
+                .filter(type -> Trees.hasAnnotation(type.type().annotations(), "Entity"))
+                .count();
+        // The query of a subclass also tests the discriminator.
+        if (table(entity).isEmpty() || entities > 1) {
+            return false;
+        }
+        return types.stream()
+                        .noneMatch(type -> Names.hasAnnotation(type.type().annotations(), EntityMapping::hidesRows))
+                && attributes(entity)
+                        .noneMatch(each -> Names.hasAnnotation(each.annotations(), EntityMapping::hidesRows));
     }
 
     private Optional<TableName> table(Entity entity) {

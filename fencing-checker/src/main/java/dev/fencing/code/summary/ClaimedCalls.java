@@ -8,6 +8,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
@@ -16,6 +17,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -45,15 +47,12 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
         }
         return Stream.concat(typed.reached(call).stream(), job.stream().flatMap(type -> returnedByLambdas(call, type)))
                 .filter(each -> !isOnItself(call) || new ReceiverTypes(graph()).mayBe(self, each.className()))
-                .map(each -> new CallSite(
-                        site.owner(),
-                        Optional.of(callee(each)),
-                        List.of(),
-                        false,
-                        site.passesClaim()
-                                || EpochDuties.of(body.module()).handsOn(each)
-                                || job.filter(type -> leadsToHandler(each, type))
-                                        .isPresent()))
+                .map(each -> {
+                    boolean passesClaim = site.passesClaim()
+                            || EpochDuties.of(body.module()).handsOn(each)
+                            || (job.isPresent() && leadsToHandler(each, job.get()));
+                    return new CallSite(site.owner(), Optional.of(callee(each)), List.of(), false, passesClaim);
+                })
                 .filter(summaries::sharesClaim);
     }
 
@@ -70,7 +69,7 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
         List<MethodState.Owed> owed = body.owed().stream()
                 .filter(each -> each.call().span().equals(call.span()))
                 .toList();
-        // The input of a method reference is the claim, so nothing is owed.
+        // The input of a method reference is the claim, so no argument is recorded.
         if (owed.isEmpty() && !duties.at(body.typed(), call).isEmpty()) {
             return false;
         }
@@ -149,17 +148,18 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
                 || Callbacks.returnsNothing(body.typed().owner(call))) {
             return Stream.empty();
         }
-        return lambdas.escaping(body.typed().owner(call)).stream().flatMap(lambda -> {
+        List<Member> found = new ArrayList<>();
+        for (Mention lambda : lambdas.escaping(body.typed().owner(call))) {
             TypedBody in = graph().body(lambda.member());
             LambdaParameters parameters = new LambdaParameters(in.types());
-            return !parameters.target(lambda.at()).equals(body.callees().calledOn(call))
-                            || !parameters.type(lambda.at(), 0).name().equals(job)
-                    ? Stream.empty()
-                    : in.syntax().results(lambda.at()).stream()
-                            .flatMap(each -> each instanceof Expression.Call result
-                                    ? in.reached(result).stream()
-                                    : Stream.empty());
-        });
+            if (parameters.target(lambda.at()).equals(body.callees().calledOn(call))
+                    && parameters.type(lambda.at(), 0).name().equals(job)) {
+                for (Expression result : in.syntax().results(lambda.at())) {
+                    found.addAll(result instanceof Expression.Call last ? in.reached(last) : List.of());
+                }
+            }
+        }
+        return found.stream();
     }
 
     private CallGraph graph() {

@@ -128,7 +128,7 @@ final class Exports {
                 handlesStrings |= isString(parameter.type());
             }
             if (fencing
-                    || hasEpochDuty(new Member(in, method))
+                    || requiresEpoch(new Member(in, method))
                     || method.result().endsWith("Clause")
                     || writesForCallers(in, method)) {
                 add(export);
@@ -149,11 +149,11 @@ final class Exports {
         }
     }
 
-    private boolean hasEpochDuty(Member method) {
-        Set<Member> believing = EpochDuties.of(module).named(method.method().name());
-        return !believing.isEmpty()
+    private boolean requiresEpoch(Member method) {
+        Set<Member> requiring = EpochDuties.of(module).named(method.method().name());
+        return !requiring.isEmpty()
                 && module.methods().namedBodies(module.methods().callee(method)).stream()
-                        .anyMatch(believing::contains);
+                        .anyMatch(requiring::contains);
     }
 
     private boolean writesForCallers(Known in, Method method) {

@@ -72,7 +72,7 @@ public final class InputReads {
                 && graph.declared(callee.owner(), callee.name()).stream()
                         .anyMatch(method -> method.in().isInterface()
                                 && !method.hasBody()
-                                && !Converters.isOne(module, method.in())
+                                && !Converters.isConverter(module, method.in())
                                 && graph.compiledImplementations(method)
                                         .findAny()
                                         .isEmpty());

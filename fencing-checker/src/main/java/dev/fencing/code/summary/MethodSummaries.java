@@ -102,8 +102,11 @@ public final class MethodSummaries {
     }
 
     public RowSearches searchesIn(MethodState body) {
-        return (write, condition) -> new RowLookups(new CallRows(CallGraph.of(module), this, declaredUses))
-                .afterRefusal(body, write, condition);
+        return new RowLookups(rowsOfCalls(), body);
+    }
+
+    public CallRows rowsOfCalls() {
+        return new CallRows(CallGraph.of(module), this, declaredUses);
     }
 
     /** Whether the callee works under its caller's claim, rather than under none or under its own. */

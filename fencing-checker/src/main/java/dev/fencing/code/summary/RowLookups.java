@@ -4,12 +4,14 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.results.RowSearches;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.rule.check.SelectedRows;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -17,17 +19,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides a test that looks for the row of a refused write.
+ * Lets a job go on after a write has changed nothing, if a query shows that the row is deleted and not newer.
  *
  * <pre>{@code
  * if (sellers.rate(id, epoch) == 0 && sellers.existsById(id)) throw …
  * }</pre>
  *
  * <p>A row that has refused a write exists. A later query finds it if it requires nothing but some of the write's own
- * equalities, on columns that no job changes. So the other branch is that of a missing row, after which the job may go
- * on.
+ * equalities, on columns that no job changes. So the other branch is that of a deleted row.
+ *
+ * <p>{@link SelectedRows} reads the equalities from the SQL, and {@link CallRows} puts the Java values into them.
  */
-record RowLookups(CallRows rows) {
+record RowLookups(CallRows rows, MethodState body) implements RowSearches {
 
     /** What an expression is if the row exists. */
     private enum Value {
@@ -54,37 +57,36 @@ record RowLookups(CallRows rows) {
         }
     }
 
-    /** Returns the value of a condition after the write at a position was refused, if that decides it. */
-    Optional<Boolean> afterRefusal(MethodState body, Span origin, Expression condition) {
+    @Override
+    public Optional<Boolean> afterRefusal(Span origin, Expression condition) {
         Expression.Call write = body.types().syntax().calls().stream()
                 .filter(call -> call.span().equals(origin))
                 .findFirst()
                 .orElse(null);
-        if (write == null) {
+        Found found = write == null ? null : evaluate(condition, Set.of()).orElse(null);
+        if (write == null || found == null || !found.value().isTruth() || !follows(write, found)) {
             return Optional.empty();
         }
-        return evaluate(body, condition, Set.of())
-                .filter(found -> found.value().isTruth()
-                        && follows(body, write, found)
-                        && rows.written(body, write, new HashSet<>())
-                                .filter(found.row()::includes)
-                                .isPresent()
-                        && staysVisible(found.row()))
-                .map(found -> found.value() == Value.TRUE);
-    }
-
-    /** With {@code state = 'open'}, a query would miss exactly the rows that the successor has closed. */
-    private boolean staysVisible(CallRows.Row row) {
-        return rows.summaries()
-                .assignedByJobs(row.table())
-                .filter(assigned -> Collections.disjoint(assigned, row.key().keySet()))
-                .isPresent();
+        // A query for another row, or with a further condition, may miss the row that has refused the write.
+        if (rows.written(body, write, new HashSet<>())
+                .filter(found.row()::includes)
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        // With state = 'open', it would miss exactly the rows that the successor has closed.
+        Optional<Set<String>> assigned =
+                rows.summaries().assignedByJobs(found.row().table());
+        if (assigned.isEmpty()
+                || !Collections.disjoint(assigned.get(), found.row().key().keySet())) {
+            return Optional.empty();
+        }
+        return Optional.of(found.value() == Value.TRUE);
     }
 
     /** Whether the query runs after the write, in the same iteration, and with unchanged values. */
-    private boolean follows(MethodState body, Expression write, Found found) {
+    private boolean follows(Expression write, Found found) {
         Span query = found.query().span();
-        TypedBody typed = rows.graph().body(body.types().member());
+        TypedBody typed = body.typed();
         return write.span().end() <= query.start()
                 && typed.syntax()
                         .nodes(Statement.Loop.class)
@@ -96,15 +98,15 @@ record RowLookups(CallRows rows) {
                                 typed, new Span(write.span().start(), query.end()), List.of(write, found.query())));
     }
 
-    private Optional<Found> evaluate(MethodState body, Expression code, Set<Member> callers) {
+    private Optional<Found> evaluate(Expression code, Set<Member> callers) {
         Budget.spend(10);
         BodySyntax syntax = body.types().syntax();
         if (code instanceof Expression.Cast cast) {
-            return evaluate(body, cast.value(), callers);
+            return evaluate(cast.value(), callers);
         } else if (code instanceof Expression.Operation operation) {
-            return operation(body, operation, callers);
+            return operation(operation, callers);
         } else if (code instanceof Expression.Call call) {
-            return call(body, call, callers);
+            return call(call, callers);
         }
         // An earlier use may have emptied a list, or moved a cursor.
         boolean isFirstUse = syntax.usesOf(code)
@@ -112,16 +114,16 @@ record RowLookups(CallRows rows) {
         return syntax.initialValue(code)
                 .filter(value -> !syntax.isReassigned(code)
                         && value.span().end() <= code.span().start())
-                .flatMap(value -> evaluate(body, value, callers))
+                .flatMap(value -> evaluate(value, callers))
                 .filter(found -> isFirstUse || (found.value() != Value.NOT_EMPTY && found.value() != Value.CURSOR));
     }
 
-    private Optional<Found> operation(MethodState body, Expression.Operation operation, Set<Member> callers) {
+    private Optional<Found> operation(Expression.Operation operation, Set<Member> callers) {
         String operator = operation.operator();
         List<Expression> operands = operation.operands();
         Found first = operands.isEmpty() || operands.size() > 2
                 ? null
-                : evaluate(body, operands.get(0), callers).orElse(null);
+                : evaluate(operands.get(0), callers).orElse(null);
         if (first == null) {
             return Optional.empty();
         }
@@ -132,8 +134,7 @@ record RowLookups(CallRows rows) {
         } else if (left.isTruth() && (operator.equals("&&") || operator.equals("||"))) {
             return left == Value.of(operator.equals("||"))
                     ? Optional.of(first)
-                    : evaluate(body, right, callers)
-                            .filter(second -> second.query().equals(first.query()));
+                    : evaluate(right, callers).filter(second -> second.query().equals(first.query()));
         }
         String test = operator
                 + (right instanceof Expression.Value literal
@@ -148,8 +149,8 @@ record RowLookups(CallRows rows) {
                 }));
     }
 
-    private Optional<Found> call(MethodState body, Expression.Call call, Set<Member> callers) {
-        TypedBody caller = rows.graph().body(body.types().member());
+    private Optional<Found> call(Expression.Call call, Set<Member> callers) {
+        TypedBody caller = body.typed();
         if (!caller.targetsWithBody(call).isEmpty()) {
             return rows.target(caller, call)
                     .filter(helper -> !callers.contains(helper))
@@ -159,14 +160,14 @@ record RowLookups(CallRows rows) {
         } else if (call.name().equals("equals")
                 && call.arguments().size() == 1
                 && SourceText.compact(body.file(), caller.receiver(call).span()).equals("Boolean.TRUE")) {
-            return evaluate(body, call.arguments().get(0), callers)
+            return evaluate(call.arguments().get(0), callers)
                     .filter(found -> found.value().isTruth());
         }
-        return rows.searched(body, call)
-                .map(search -> new Found(search.row(), call, withRow(search.otherwise())))
+        return rows.lookedUp(body, call)
+                .map(lookup -> new Found(lookup.row(), call, withRow(lookup.otherwise())))
                 .filter(found -> found.value() != Value.UNKNOWN)
                 .or(() -> call.receiver()
-                        .flatMap(result -> evaluate(body, result, callers))
+                        .flatMap(result -> evaluate(result, callers))
                         .map(found -> found.giving(
                                 call.arguments().isEmpty() ? answer(found.value(), call.name()) : Value.UNKNOWN)));
     }
@@ -177,7 +178,7 @@ record RowLookups(CallRows rows) {
         return CallRows.only(rows.graph().body(helper).syntax().results(helper.method()))
                 .flatMap(result -> rows.summaries()
                         .body(rows.graph().module().methods().callee(helper))
-                        .flatMap(body -> evaluate(body, result, active)));
+                        .flatMap(callee -> new RowLookups(rows, callee).evaluate(result, active)));
     }
 
     private static Value withRow(NoRow without) {

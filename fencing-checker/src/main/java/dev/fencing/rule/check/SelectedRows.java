@@ -25,7 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The rows that a statement selects by equalities, as {@code WHERE shop = ? AND sku = ?} does.
+ * The rows that a statement selects by equalities, as {@code WHERE shop = ? AND sku = ?} does. The Java analysis
+ * compares those of a write and of a later query, to accept a job that skips a deleted row.
  *
  * @param values the parameter or literal that each column must equal
  */

@@ -21,6 +21,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.types.Usages;
+import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
@@ -230,18 +231,13 @@ public final class PredicateAdvice {
                                 .toList());
     }
 
-    /** Only a method that calls a database library is worth evaluating. */
     private List<Written> own(Member method) {
-        return own.computeIfAbsent(method, key -> {
-            TypedBody body = graph.body(method);
-            boolean mayWrite = !method.hasBody()
-                    || body.syntax().calls().stream()
-                            .anyMatch(call -> !body.operations(call).isEmpty());
-            return mayWrite && !method.isCompiled()
-                    ? withPredicate(writes.in(graph.module().methods().callee(method)))
-                            .toList()
-                    : List.of();
-        });
+        Callee callee = graph.module().methods().callee(method);
+        return own.computeIfAbsent(
+                method,
+                key -> MethodWrites.mayHaveStatements(graph.body(method))
+                        ? withPredicate(writes.in(callee)).toList()
+                        : List.of());
     }
 
     private Stream<Written> withPredicate(Stream<MethodWrites.Found> all) {

@@ -97,11 +97,7 @@ final class WrittenRows {
 
     private void addStatements(TypedBody body, Set<Span> ofEntities, Set<Rows> found) {
         Member member = body.member();
-        // Only a method that calls a database library is worth evaluating.
-        if (member.isCompiled()
-                || (member.hasBody()
-                        && body.syntax().calls().stream()
-                                .allMatch(call -> body.operations(call).isEmpty()))) {
+        if (!MethodWrites.mayHaveStatements(body)) {
             return;
         }
         for (SqlUse use :
@@ -138,9 +134,8 @@ final class WrittenRows {
         if (write instanceof Write.Update update) {
             update.assignments().forEach(each -> values.remove(each.column()));
         }
-        CallRows.Row row = new CallRows(orm.graph(), writes.summaries(), writes.declared()::uses)
-                .selected(
-                        body.member(), use, sql, new SelectedRows(selected.get().table(), values));
+        SelectedRows rows = new SelectedRows(selected.get().table(), values);
+        CallRows.Row row = writes.summaries().rowsOfCalls().selected(body.member(), use, sql, rows);
         Map<String, KeyValue> key = new HashMap<>();
         row.key()
                 .forEach((column, value) ->

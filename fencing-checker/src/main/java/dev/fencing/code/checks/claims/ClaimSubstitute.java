@@ -49,7 +49,6 @@ final class ClaimSubstitute {
     private final CallGraph graph;
     private final Member root;
     private final Set<Member> helpers = new HashSet<>();
-
     private final Set<Span> ownParts = new HashSet<>();
 
     private boolean hasJob;

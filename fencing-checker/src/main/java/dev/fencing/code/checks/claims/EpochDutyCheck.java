@@ -36,12 +36,12 @@ import java.util.function.Predicate;
  */
 public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, Contexts contexts) {
 
-    /** Returns the owed arguments that are not proved to be the claim's, apart from those that are already judged. */
+    /** Returns the required epochs that are not proved to be the claim's, apart from those that are already judged. */
     public List<MethodState.Passed> unproved(MethodState body, List<MethodState.Passed> judged) {
         List<MethodState.Passed> found = new ArrayList<>();
         for (MethodState.Owed owed : body.owed()) {
             Span at = owed.argument().span();
-            if (judged.stream().noneMatch(each -> each.at().equals(at) && each.source() instanceof Provenance.Other)) {
+            if (!hasError(judged, at)) {
                 origin(body, owed, any -> true)
                         .ifPresent(source ->
                                 found.add(new MethodState.Passed(owed.call().name(), at, source)));
@@ -49,19 +49,18 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
         }
         // A call may reach several methods, and an error for one makes a warning for another needless.
         return found.stream()
-                .filter(each -> each.source() instanceof Provenance.Other
-                        || found.stream()
-                                .noneMatch(other ->
-                                        other.at().equals(each.at()) && other.source() instanceof Provenance.Other))
+                .filter(each -> each.source() instanceof Provenance.Other || !hasError(found, each.at()))
                 .toList();
+    }
+
+    private static boolean hasError(List<MethodState.Passed> arguments, Span at) {
+        return arguments.stream().anyMatch(each -> each.at().equals(at) && each.source() instanceof Provenance.Other);
     }
 
     private Optional<Provenance> origin(MethodState body, MethodState.Owed owed, Predicate<EpochDuties.Slot> wanted) {
         Member member = body.types().member();
-        List<Expression> ends = body.types().syntax().sources().ends(owed.argument()).stream()
-                .filter(end -> !isLeftToCallers(member, end))
-                .toList();
-        if (ends.isEmpty()) {
+        if (body.types().syntax().sources().ends(owed.argument()).stream()
+                .allMatch(end -> isLeftToCallers(member, end))) {
             return Optional.empty();
         }
         EpochDuties duties = EpochDuties.of(body.module());
@@ -72,10 +71,10 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
                     : Optional.empty();
         }
         // Code passes 0 to an implementation that needs no epoch.
-        List<EpochDuties.Duty> required =
+        List<EpochDuties.Duty> certain =
                 owed.duties().stream().filter(each -> !each.isOptional()).toList();
         boolean mayBeForOther = (owed.isGeneric(body) || owed.isConstant(body.typed()))
-                && (!duties.leadTo(required, presents) || body.typed().mayRunOther(owed.call(), any -> true));
+                && (!duties.leadTo(certain, presents) || body.typed().mayRunOther(owed.call(), any -> true));
         boolean isOther =
                 owed.source().isForeign() || UntracedEpoch.isOther(new Mention(member, owed.argument()), model);
         return Optional.of(
@@ -107,26 +106,30 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
      * together.
      */
     public void checkUnfollowed(MethodState body) {
-        EpochDuties duties = EpochDuties.of(body.module());
         body.calls().forEach((call, site) -> {
             if (site.callee().isEmpty()
                     && site.owner().isEmpty()
                     && site.operations().isEmpty()) {
-                duties.named(Trees.methodOf(call)).stream()
-                        .filter(each -> mayRun(body, body.types().syntax().asCall(call), each))
-                        .findFirst()
-                        .ifPresent(target -> body.report(
-                                Rule.UnverifiableEpoch,
-                                call.span(),
-                                "This call may run " + PathMessages.name(target)
-                                        + ", but its epoch and its result are not checked, because the type of its receiver is unknown.",
-                                "Assign the receiver to a variable with a declared type."));
+                checkUnknownReceiver(body, call);
             }
         });
-        if (!body.place().epochs().isEmpty()) {
-            body.place()
-                    .member()
-                    .ifPresent(member -> duties.marks(member).forEach(duty -> checkCallers(body, duty.slot())));
+        Optional<Member> member = body.place().member();
+        if (member.isPresent() && !body.place().epochs().isEmpty()) {
+            EpochDuties.of(body.module()).marks(member.get()).forEach(each -> checkCallers(body, each.slot()));
+        }
+    }
+
+    private void checkUnknownReceiver(MethodState body, Expression call) {
+        for (Member target : EpochDuties.of(body.module()).named(Trees.methodOf(call))) {
+            if (mayRun(body, body.types().syntax().asCall(call), target)) {
+                body.report(
+                        Rule.UnverifiableEpoch,
+                        call.span(),
+                        "This call may run " + PathMessages.name(target)
+                                + ", but its epoch and its result are not checked, because the type of its receiver is unknown.",
+                        "Assign the receiver to a variable with a declared type.");
+                return;
+            }
         }
     }
 
@@ -173,19 +176,19 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
             body.problems().add(Problem.hasUncheckedCallers(marked.parameter()));
         }
         // A module that is judged in another program, or not at all, may not have seen this implementation.
-        for (Member debtor : EpochDuties.of(body.module()).callers()) {
-            if (!contexts.isChecked(debtor) && callsInto(graph.body(debtor), marked)) {
-                MethodState caller = new EpochResults(body.module())
-                        .evaluate(debtor, Set.of())
-                        .body();
-                caller.owed().stream()
-                        .flatMap(each -> origin(caller, each, marked::equals).stream())
-                        .forEach(source -> body.passEpoch(
-                                member.method().name(),
-                                marked.parameter().span(),
-                                source instanceof Provenance.Other other
-                                        ? new Provenance.Other(other.what() + " in " + PathMessages.name(debtor))
-                                        : source));
+        for (Member caller : EpochDuties.of(body.module()).callers()) {
+            if (contexts.isChecked(caller) || !callsInto(graph.body(caller), marked)) {
+                continue;
+            }
+            MethodState calling =
+                    new EpochResults(body.module()).evaluate(caller, Set.of()).body();
+            for (MethodState.Owed owed : calling.owed()) {
+                origin(calling, owed, marked::equals)
+                        .map(source -> source instanceof Provenance.Other other
+                                ? new Provenance.Other(other.what() + " in " + PathMessages.name(caller))
+                                : source)
+                        .ifPresent(source -> body.passEpoch(
+                                member.method().name(), marked.parameter().span(), source));
             }
         }
     }

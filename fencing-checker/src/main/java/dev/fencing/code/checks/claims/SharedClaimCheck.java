@@ -68,12 +68,14 @@ public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
                 .filter(callee -> callee.parameters() == 0
                         && EpochFields.of(body.module()).holdsClaim(callee.result()))
                 .flatMap(callee -> body.module().methods().namedBodies(callee).stream()
-                        .flatMap(getter -> Trees.onlyResult(getter.method())
-                                .flatMap(result ->
-                                        body.module().field(getter.className(), Trees.nameOf(Trees.root(result))))
-                                .stream())
+                        .flatMap(getter -> returnedField(getter).stream())
                         .findFirst())
                 .or(() -> body.types().fieldBehind(call));
+    }
+
+    private Optional<KnownField> returnedField(Member getter) {
+        return Trees.onlyResult(getter.method())
+                .flatMap(result -> body.module().field(getter.className(), Trees.nameOf(Trees.root(result))));
     }
 
     private boolean isWrittenWith(Expression read) {

@@ -79,22 +79,20 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
             FreshValues any = SharedTickets.freshValues(CallGraph.of(module));
             FreshValues fresh =
                     values.stream().anyMatch(each -> each.selected().isPresent()) ? any.forLockedRows() : any;
-            tickets.forEach(ticket -> whyRepeated(member, ticket, fresh).ifPresent(why -> {
-                Span at = ticket.bound()
-                        .map(SqlUse.Bound::at)
-                        .filter(each -> member.method().span().contains(each)
-                                || valueAt(body, each).isPresent())
-                        .orElse(use.at());
-                report(
-                        use,
-                        new Problem(
-                                Rule.UnfencedClaim,
-                                at,
-                                "This claim may store a ticket that an earlier claim had, so its stale holder would pass: "
-                                        + why.text() + ".",
-                                why.isLost() ? FIX_LOST : FIX));
-            }));
+            for (Ticket ticket : tickets) {
+                whyRepeated(member, ticket, fresh).ifPresent(why -> report(use, problem(member, use, ticket, why)));
+            }
         }
+    }
+
+    private Problem problem(Member member, SqlUse use, Ticket ticket, Why why) {
+        Span at = ticket.bound()
+                .map(SqlUse.Bound::at)
+                .filter(each -> member.method().span().contains(each)
+                        || valueAt(body, each).isPresent())
+                .orElse(use.at());
+        String message = "This claim may store a ticket that an earlier claim had, so its stale holder would pass: ";
+        return new Problem(Rule.UnfencedClaim, at, message + why.text() + ".", why.isLost() ? FIX_LOST : FIX);
     }
 
     /** The finding names its table only to an allowance, because the table is part of a baseline's fingerprint. */
@@ -146,22 +144,12 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         List<Parameter> parameters = member.method().parameters();
         for (int i = 0; i < parameters.size(); i++) {
             Parameter parameter = parameters.get(i);
+            if (!at.equals(Optional.of(parameter.span()))) {
+                continue;
+            }
             String type = body.qualified(parameter.type());
-            // A mapper or repository binds a component of a record by its name, unless an accessor computes it.
-            Optional<KnownField> component = body.module()
-                    .field(type, Names.simple(ticket.name()).replace("(", ""))
-                    .filter(each -> !member.hasBody()
-                            && body.module()
-                                    .field(type, Names.simple(Names.parent(ticket.name())))
-                                    .isEmpty()
-                            && each.in().isRecord()
-                            && body.module()
-                                    .methods()
-                                    .of(each.in(), each.field().name())
-                                    .isEmpty()
-                            && !new Usages(body.module()).calls(member).isEmpty());
-            if (at.equals(Optional.of(parameter.span()))
-                    && (component.isPresent() || EpochTypes.of(body.module()).isTicket(type))) {
+            Optional<KnownField> component = boundComponent(member, type, ticket.name());
+            if (component.isPresent() || EpochTypes.of(body.module()).isTicket(type)) {
                 return fresh.ofCallers(member, i, component.stream().toList()).map(TicketCheck::describe);
             }
         }
@@ -173,6 +161,21 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
                         .orElse(value))
                 .map(value -> fresh.repeated(value).map(TicketCheck::describe))
                 .orElse(Optional.of(new Why("its value cannot be traced", true)));
+    }
+
+    /** Returns the component of a record that a mapper or repository binds by a name, as in {@code claim.ticket}. */
+    private Optional<KnownField> boundComponent(Member member, String type, String name) {
+        ProgramIndex module = body.module();
+        // In claim.parent.ticket, the component belongs to another record.
+        if (member.hasBody()
+                || module.field(type, Names.simple(Names.parent(name))).isPresent()) {
+            return Optional.empty();
+        }
+        return module.field(type, Names.simple(name).replace("(", ""))
+                // An explicit accessor may compute another value.
+                .filter(each -> each.in().isRecord()
+                        && module.methods().of(each.in(), each.field().name()).isEmpty()
+                        && !new Usages(module).calls(member).isEmpty());
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.summary.MethodSummaries;
@@ -31,6 +32,15 @@ public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
         public boolean mayWrite(TableName table) {
             return tables.isEmpty() || tables.stream().anyMatch(table::matches);
         }
+    }
+
+    /** Only a method that has no body, or that calls a database library, is worth evaluating. */
+    public static boolean mayHaveStatements(TypedBody body) {
+        Member method = body.member();
+        return !method.isCompiled()
+                && (!method.hasBody()
+                        || body.syntax().calls().stream()
+                                .anyMatch(call -> !body.operations(call).isEmpty()));
     }
 
     /** Returns a method and those that it reaches by calls. */

@@ -39,24 +39,24 @@ public final class ResultCheck {
                 analysis = testedWrites.analyse(body, code, calls);
             }
             List<Defect> own = List.copyOf(analysis.defects());
-            List<Defect> certain = own.isEmpty()
+            Optional<BodyCalls> known = own.isEmpty() ? Optional.empty() : calls.withoutGuesses();
+            List<Defect> certain = known.isEmpty()
                     ? own
-                    : calls.withoutGuesses()
-                            .map(known -> List.copyOf(
-                                    testedWrites.analyse(body, code, known).defects()))
-                            .orElse(own);
-            Stream.concat(own.stream(), calls.defectsInCallees().stream())
-                    .filter(defect -> !(isDropped(defect) && last.isAt(body, defect.at())))
-                    .filter(defect ->
-                            !((isDropped(defect) || isCaught(defect) || (goesOn(defect) && own.contains(defect)))
-                                    && work.isAssumedAbsent(
-                                            describe(defect, body).rule(), body.file(), defect.at())))
-                    .map(defect -> own.contains(defect)
-                                    && certain.stream()
-                                            .noneMatch(each -> each.at().equals(defect.at()))
-                            ? guessed(defect)
-                            : describe(defect, body))
-                    .forEach(problems::add);
+                    : List.copyOf(testedWrites.analyse(body, code, known.get()).defects());
+            for (Defect defect : Stream.concat(own.stream(), calls.defectsInCallees().stream())
+                    .toList()) {
+                boolean isOwn = own.contains(defect);
+                Problem problem = describe(defect, body);
+                boolean needsLaterWork = isDropped(defect) || isCaught(defect) || (goesOn(defect) && isOwn);
+                if ((isDropped(defect) && last.isAt(body, defect.at()))
+                        || (needsLaterWork && work.isAssumedAbsent(problem.rule(), body.file(), defect.at()))) {
+                    continue;
+                }
+                // A defect that depends on a guessed callee is only a warning.
+                boolean isGuess =
+                        isOwn && certain.stream().noneMatch(each -> each.at().equals(defect.at()));
+                problems.add(isGuess ? guessed(defect) : problem);
+            }
             problems.addAll(testedWrites.check(body, analysis, calls));
             problems.addAll(analysis.throwsAnywhere() ? Retries.check(body, analysis::thrownIn) : List.of());
         }

@@ -91,22 +91,24 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
             return Optional.empty();
         }
         Entity entity = written.get(0);
-        return entity.rows().stream()
+        List<String> columns = entity.rows().stream()
                 .flatMap(name -> declarations.fenced(name).stream())
                 .filter(FencedTable::hasEpochColumn)
                 .limit(1)
                 .flatMap(table -> Stream.concat(Stream.of(table.epochColumn()), table.sequenceColumn().stream()))
-                .flatMap(column -> {
-                    String mapped = entities.attribute(entity, column);
-                    // The query may use the column's usual attribute although the entity has given it another name.
-                    return Stream.concat(
-                                    Stream.of(mapped),
-                                    Stream.of(Entities.camelCase(column))
-                                            .filter(usual -> !mapped.contains(".") && assigns(usual)))
-                            .map(attribute -> new Unmapped(entity, attribute, column, mapped));
-                })
-                .filter(each -> lacks(entity, each.attribute()))
-                .findFirst();
+                .toList();
+        for (String column : columns) {
+            String mapped = entities.attribute(entity, column);
+            if (lacks(entity, mapped)) {
+                return Optional.of(new Unmapped(entity, mapped, column, mapped));
+            }
+            // The query may use the column's usual attribute although the entity has given it another name.
+            String usual = Entities.camelCase(column);
+            if (!mapped.contains(".") && assigns(usual) && lacks(entity, usual)) {
+                return Optional.of(new Unmapped(entity, usual, column, mapped));
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean assigns(String attribute) {

@@ -184,14 +184,12 @@ public record SqlCheck(
         List<Finding> ofNewRows =
                 all.stream().filter(each -> each.rule() == Rule.UnfencedInsert).toList();
         boolean warnsOnly = found.isAccepted() && !ofNewRows.isEmpty();
-        if (UnprovedWrites.looksFenced(found) || warnsOnly) {
-            Optional<CheckResult> cannotRun = broken.check(found);
-            if (cannotRun.isPresent()) {
-                return cannotRun.get();
-            }
+        boolean looksFenced = UnprovedWrites.looksFenced(found);
+        Optional<CheckResult> cannotRun = looksFenced || warnsOnly ? broken.check(found) : Optional.empty();
+        if (cannotRun.isPresent()) {
+            return cannotRun.get();
         }
-        if (UnprovedWrites.looksFenced(found)
-                || (warnsOnly && atUse.writes().stream().anyMatch(SqlCheck::mayUpdate))) {
+        if (looksFenced || (warnsOnly && atUse.writes().stream().anyMatch(SqlCheck::mayUpdate))) {
             CheckResult warnings = new CheckResult(ofNewRows, List.of());
             if (use.is(SqlUse.Trait.INCOMPLETE)) {
                 return UnprovedWrites.unknownSql(found).and(warnings);

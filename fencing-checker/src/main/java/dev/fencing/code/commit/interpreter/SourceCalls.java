@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.interpreter;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
@@ -34,7 +35,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -155,44 +155,48 @@ record SourceCalls(Interpreter run) {
             return run.libraries.call(plain, state);
         }
         List<State.Result> results = new ArrayList<>();
-        // A decorator only seems to call itself. A second layer of it would add nothing to the first.
-        targets.stream()
-                .filter(target -> !(run.stack.active().contains(target)
-                        && targets.contains(frame.member())
-                        && isDecorator(frame.member())
-                        && isDecorator(target)))
-                .forEach(target -> results.addAll(claimed(plain, target, target(plain, target, state))));
+        for (Member target : targets) {
+            // A decorator only seems to call itself. A second layer of it would add nothing to the first.
+            boolean isRecursive = run.stack.active().contains(target) && targets.contains(frame.member());
+            if (!(isRecursive && isDecorator(frame.member()) && isDecorator(target))) {
+                results.addAll(claimed(plain, target, target(plain, target, state)));
+            }
+        }
         if (run.model.spring().wiring().hasUnlistedTarget(frame.body(), call)) {
             results.addAll(run.libraries.unknown(plain, state));
         }
         return results;
     }
 
-    /**
-     * Whether a method passes its parameters on to another implementation, returns that result, and has no other use of
-     * the database.
-     */
+    /** Whether a method only hands its call on to another implementation, as {@code return next.complete(job)} does. */
     private boolean isDecorator(Member method) {
-        TypedBody body = run.model.graph().body(method);
+        CallGraph graph = run.model.graph();
+        TypedBody body = graph.body(method);
         List<Expression.Call> calls = body.syntax().calls().stream()
                 .filter(call -> run.model.reachesDatabase(body, call))
                 .toList();
         if (calls.size() != 1) {
+            // A further layer would repeat its other use of the database.
             return false;
         }
         Expression.Call next = calls.get(0);
-        return body.targets(next).contains(method)
-                && body.targetsWithBody(next).size() > 1
-                && body.field(body.receiver(next)).isPresent()
-                && IntStream.range(0, next.arguments().size())
-                        .allMatch(i -> run.model
-                                                .graph()
-                                                .parameter(new Mention(
-                                                        method, next.arguments().get(i)))
-                                        == i
-                                && !body.syntax().isReassigned(next.arguments().get(i)))
-                && body.syntax().results(method.method()).stream()
-                        .allMatch(result -> body.syntax().sources().ends(result).equals(List.of(next)));
+        boolean mayRunBoth = body.targets(next).contains(method)
+                && body.targetsWithBody(next).size() > 1;
+        if (!mayRunBoth || body.field(body.receiver(next)).isEmpty()) {
+            // Without another implementation in a field, the method really calls itself.
+            return false;
+        }
+        for (int i = 0; i < next.arguments().size(); i++) {
+            Expression argument = next.arguments().get(i);
+            if (graph.parameter(new Mention(method, argument)) != i
+                    || body.syntax().isReassigned(argument)) {
+                // Each layer could then work on another job, or with another epoch.
+                return false;
+            }
+        }
+        // A result of its own could hide a failed claim check.
+        return body.syntax().results(method.method()).stream()
+                .allMatch(result -> body.syntax().sources().ends(result).equals(List.of(next)));
     }
 
     /** Whether a call on a closure runs its code, rather than a method that it inherits. */

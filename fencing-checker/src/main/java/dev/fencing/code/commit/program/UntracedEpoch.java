@@ -431,10 +431,13 @@ public final class UntracedEpoch {
     private void ofCall(Step step, TypedBody body, Expression.Call call) {
         List<Member> targets = model.targets(body, call);
         boolean isStatement = model.sql().isStatement(body, call);
-        // In a program that declares no claim at all, any statement may be one, and any UUID its ticket.
-        mayBeClaim |= (isStatement || call.name().equals("randomUUID"))
-                ? !model.module().hasClaims() && !(isStatement && model.module().exists(FencingRuntime.TOKEN))
-                : body.owner(call).startsWith("dev.fencing.runtime.") && !step.isRaised();
+        if (isStatement || call.name().equals("randomUUID")) {
+            // In a program that declares no claim at all, any statement may be one, and any UUID its ticket.
+            mayBeClaim |= !model.module().hasClaims()
+                    && !(isStatement && model.module().exists(FencingRuntime.TOKEN));
+        } else {
+            mayBeClaim |= body.owner(call).startsWith("dev.fencing.runtime.") && !step.isRaised();
+        }
         if (targets.stream().anyMatch(model::claims)
                 || (isStatement
                         && model.sql().of(body, call, List.of()).stream()

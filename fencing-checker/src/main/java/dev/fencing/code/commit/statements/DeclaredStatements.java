@@ -197,20 +197,16 @@ public final class DeclaredStatements {
             return Optional.of(ClaimStatements.resultColumn(query.text(), label, constants));
         }
         // In JPQL, the lock is in the annotation, and Hibernate takes it with the read only for a plain query.
-        return of(method)
-                .get(0)
-                .role()
-                .rowRead()
-                .filter(read -> read.flaw().isEmpty() && read.returnsWholeRow() && LockedQueries.isExclusive(method))
-                .map(read -> {
-                    ClaimTable table = sql.declarationOf(read.table());
-                    ParsedSql locking = module.sql()
-                            .parse(LockedQueries.withLock(
-                                    module, query.text().text(), read.table().name(), table));
-                    Selected named = new ClaimNames(read.table(), table)
-                            .translate(ClaimStatements.resultColumn(locking, label, constants), module.sql());
-                    return new Selected(named.query(), label, named.bound());
-                });
+        var read = of(method).get(0).role().rowRead().orElse(null);
+        if (read == null || read.flaw().isPresent() || !read.returnsWholeRow() || !LockedQueries.isExclusive(method)) {
+            return Optional.empty();
+        }
+        ClaimTable table = sql.declarationOf(read.table());
+        SqlText locking =
+                LockedQueries.withLock(module, query.text().text(), read.table().name(), table);
+        Selected column = ClaimStatements.resultColumn(module.sql().parse(locking), label, constants);
+        Selected named = new ClaimNames(read.table(), table).translate(column, module.sql());
+        return Optional.of(new Selected(named.query(), label, named.bound()));
     }
 
     /** Returns a column that a query has read, in the names of such a method's own statement. */

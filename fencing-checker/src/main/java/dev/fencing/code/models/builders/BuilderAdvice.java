@@ -62,7 +62,6 @@ public final class BuilderAdvice {
     String forTables(String statement, String written) {
         String name = table.name().name();
         String constant = name.toUpperCase(Locale.ROOT);
-
         boolean isUpsert = statement.contains(" DO UPDATE SET ");
         boolean isGenerated = written.contains(constant) || (!isUpsert && statement.contains(name + "."));
         // Once an upsert has a condition, a field without its table is ambiguous, on PostgreSQL and on MySQL.

@@ -9,7 +9,7 @@ public final class Converters {
 
     private Converters() {}
 
-    public static boolean isOne(ProgramIndex module, Known in) {
+    public static boolean isConverter(ProgramIndex module, Known in) {
         return in.type().annotations().stream()
                 .map(each -> module.qualified(each.type(), in))
                 .anyMatch(type -> type.equals(ManagedEntities.MAPPER)
