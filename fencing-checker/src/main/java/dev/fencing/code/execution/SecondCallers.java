@@ -4,11 +4,18 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.PlatformClasses;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the signs that a framework calls a method which the sources call too. Having a caller, it is no entry point, so
@@ -25,7 +32,10 @@ public record SecondCallers(CallGraph graph) {
         if (!member.hasBody() || member.isConstructor()) {
             return false;
         }
-        return hasSuchAnnotation(member) || implementsLibrary(member) || isNamedInAnnotation(member);
+        return hasSuchAnnotation(member)
+                || implementsLibrary(member)
+                || graph.overridden(member).anyMatch(this::redeclaresLibrary)
+                || isNamedInAnnotation(member);
     }
 
     /** Whether a method overrides that of a library, with or without {@code @Override}. */
@@ -47,28 +57,71 @@ public record SecondCallers(CallGraph graph) {
 
     /** An override is known as one even without {@code @Override}, if its library is in view. */
     private boolean implementsLibrary(Member member) {
-        // An interface that extends a library's declares its own overloads, such as save(Form) beside save(T).
+        // An interface that extends a library's may declare an overload, such as save(Form) beside save(T).
         boolean mayBeOverload = !member.method().parameters().isEmpty()
-                && graph.overridden(member).anyMatch(this::hasNamesakeInLibrary);
-        return !mayBeOverload && hasNamesakeInLibrary(member);
+                && graph.overridden(member).flatMap(this::namesakes).findAny().isPresent();
+        return namesakes(member).anyMatch(parameters -> !mayBeOverload || mayHave(member, parameters));
     }
 
-    private boolean hasNamesakeInLibrary(Member member) {
+    /** If the library is out of view, only {@code @Override} shows that an own supertype repeats its method. */
+    private boolean redeclaresLibrary(Member inherited) {
+        return Trees.hasAnnotation(inherited.method().annotations(), "Override")
+                && graph.overridden(inherited).findAny().isEmpty();
+    }
+
+    /** Returns the erased parameters of each method with the name of a member in its supertypes from libraries. */
+    private Stream<List<StaticType>> namesakes(Member member) {
         ProgramIndex module = graph.module();
-        Method method = member.method();
-        return module.hasSupertype(
-                member.className(),
-                type -> !graph.isApplication(type)
-                        && !type.equals(Names.OBJECT)
-                        && (PlatformClasses.instanceMethods(type.contains(".") ? type : "java.lang." + type)
-                                        .filter(names -> names.contains(method.name()))
-                                        .isPresent()
-                                || !module.outside()
-                                        .methods(
-                                                type,
-                                                method.name(),
-                                                method.parameters().size())
-                                        .isEmpty()));
+        String name = member.method().name();
+        return module.withSupertypes(member.className()).stream()
+                .filter(type -> !graph.isApplication(type) && !type.equals(Names.OBJECT))
+                .flatMap(type -> {
+                    // The JDK is known even without a class path, where the types of java.lang are unqualified.
+                    String qualified = type.contains(".") ? type : "java.lang." + type;
+                    if (PlatformClasses.instanceMethods(qualified).orElse(Set.of()).contains(name)) {
+                        return inJdk(qualified, name);
+                    }
+                    return module.outside().methods(type, name, member.method().parameters().size()).stream()
+                            .map(module.methods()::parameters);
+                });
+    }
+
+    private static Stream<List<StaticType>> inJdk(String type, String method) {
+        try {
+            return Stream.of(Class.forName(type, false, ClassLoader.getPlatformClassLoader()).getMethods())
+                    .filter(each -> each.getName().equals(method))
+                    .map(each -> Stream.of(each.getParameterTypes())
+                            .map(parameter -> StaticType.of(parameter.getTypeName().replace('$', '.')))
+                            .toList());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private boolean mayHave(Member member, List<StaticType> erased) {
+        Methods methods = graph.module().methods();
+        List<StaticType> own = methods.parameters(methods.callee(member));
+        return own.size() == erased.size()
+                && IntStream.range(0, own.size()).allMatch(i -> mayBeSame(own.get(i), erased.get(i), member));
+    }
+
+    /** Whether the parameter of a member may be that of a library's method, whose type is erased. */
+    private boolean mayBeSame(StaticType own, StaticType erased, Member member) {
+        ProgramIndex module = graph.module();
+        String name = Names.unboxed(own.name());
+        if (!own.isKnown() || !erased.isKnown() || name.equals(Names.unboxed(erased.name()))) {
+            return true;
+        }
+        if (!erased.isAny() && !module.isSubtype(own.name(), erased.name())) {
+            return false;
+        }
+        // The library's parameter may be a type variable: Consumer<String> turns accept(Object) into accept(String).
+        return own.isVariable()
+                || module.withSupertypes(member.className()).stream()
+                        .flatMap(type -> module.signature(type).stream())
+                        .flatMap(in -> in.type().supertypes().stream())
+                        .flatMap(supertype -> supertype.arguments().stream())
+                        .anyMatch(argument -> Names.unboxed(argument).equals(name));
     }
 
     /** Examples are {@code fallbackMethod = "retry"} in its class, and {@code initMethod = "start"} on its bean. */

@@ -3,7 +3,9 @@ package com.example.depot;
 import dev.fencing.annotations.*;
 import dev.fencing.runtime.CurrentJob;
 import java.util.concurrent.*;
+import java.util.function.Consumer;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.convert.converter.Converter;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.*;
 import org.springframework.stereotype.*;
@@ -172,6 +174,68 @@ class Trigger {
 
     // expect: none
     @PostMapping public void now() { bean.close(); bean.start(); bean.other(); }
+}
+
+record Form() {}
+
+interface Sink extends Consumer<String> {
+    void accept(String label);
+    void accept(Form form);
+    void accept(String label, String note);
+}
+
+interface Channel<T> extends Consumer<T> { void accept(T value); }
+
+interface Batch extends Executor { void execute(Runnable task); }
+
+interface Labels extends Converter<String, String> {
+    @Override String convert(String label);
+    String convert(Form form);
+}
+
+/** An own interface repeats the library's method, and declares overloads that no library calls. */
+@Component
+class Redeclared implements Sink, Batch, Labels {
+    Parcels parcels;
+
+    // expect: UnfencedWrite
+    @Override public void accept(String label) { parcels.close(); }
+
+    // expect: UnfencedWrite
+    @Override public void execute(Runnable task) { parcels.close(); }
+
+    // expect: none
+    @Override public void accept(Form form) { parcels.close(); }
+    @Override public void accept(String label, String note) { parcels.close(); }
+    @Override public String convert(Form form) { parcels.close(); return ""; }
+
+    // expect: UnfencedWrite
+    @Override public String convert(String label) { parcels.close(); return label; }
+}
+
+@Component
+class Forms implements Channel<Form> {
+    Parcels parcels;
+
+    // expect: UnfencedWrite
+    @Override public void accept(Form form) { parcels.close(); }
+}
+
+@RestController
+class Counter {
+    Redeclared bean;
+    Forms forms;
+
+    // expect: none
+    @PostMapping public void now(Form form, Runnable task) {
+        bean.accept("a");
+        bean.accept(form);
+        bean.accept("a", "b");
+        bean.execute(task);
+        bean.convert("a");
+        bean.convert(form);
+        forms.accept(form);
+    }
 }
 
 // expect: InvalidAllowance

@@ -1,0 +1,54 @@
+package dev.fencing.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Methods that a framework calls, in sources without a class path. */
+final class FrameworkCallersTest {
+
+    private static final String STORE = """
+            import dev.fencing.annotations.*;
+            import org.springframework.jdbc.core.JdbcTemplate;
+            import org.springframework.web.bind.annotation.*;
+            @FencedTable(value = "parcel", fence = Fence.TRANSACTION, requestsMayWrite = true)
+            @Service class Store {
+                JdbcTemplate jdbc;
+                public void clear() { jdbc.update("DELETE FROM parcel"); }
+            }
+            """;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void anOwnInterfaceDoesNotHideTheMethodOfAnUnknownLibrary() throws IOException {
+        assertThat(messages("""
+                interface Task extends org.vendor.Runner {
+                    @Override void run(String name);
+                    void preview(String name);
+                }
+                @Service class Purge implements Task {
+                    Store store;
+                    @Override public void run(String name) { store.clear(); }
+                    @Override public void preview(String name) { store.clear(); }
+                }
+                @RestController class Desk {
+                    Task task;
+                    @PostMapping public void now() { task.run("a"); task.preview("a"); }
+                }
+                """)).singleElement().asString().contains("Purge.run");
+    }
+
+    private List<String> messages(String code) throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve("app")).resolve("Store.java"), STORE + code);
+        return CheckRun.of(CheckConfig.in(folder).withSources("app")).findings().stream()
+                .map(each -> each.finding().message())
+                .toList();
+    }
+}
