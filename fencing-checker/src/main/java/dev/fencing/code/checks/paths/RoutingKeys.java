@@ -43,6 +43,9 @@ final class RoutingKeys {
     /** A call that sets the key to {@code key}, or else clears or restores it. */
     record Change(Mention call, Optional<Mention> key) {}
 
+    /** How many levels of helpers are searched for a change. */
+    private static final int MAX_DEPTH = 100;
+
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Map<Member, Set<Span>> direct = new HashMap<>();
@@ -79,7 +82,7 @@ final class RoutingKeys {
     /** Returns the change that is in force at some code, if its own member makes one. */
     Optional<Change> at(Member member, Expression code) {
         TypedBody body = graph.body(member);
-        List<Change> earlier = new ArrayList<>(in(member).stream()
+        List<Change> earlier = new ArrayList<>(in(member, 0).stream()
                 .filter(each -> each.call().at().span().end() <= code.span().start())
                 .toList());
         // Tenants.runAs(tenant, () -> stock.set(count))
@@ -133,11 +136,11 @@ final class RoutingKeys {
     }
 
     private Stream<Change> settings(Member member) {
-        return in(member).stream().filter(each -> each.key().isPresent());
+        return in(member, 0).stream().filter(each -> each.key().isPresent());
     }
 
     /** Returns the changes that a member makes, itself or through a callee that leaves the key changed. */
-    private List<Change> in(Member member) {
+    private List<Change> in(Member member, int depth) {
         if (!changing.contains(member) || changes.containsKey(member)) {
             return changes.getOrDefault(member, List.of());
         }
@@ -151,19 +154,24 @@ final class RoutingKeys {
                         member, call, call.arguments().stream().findFirst().map(key -> new Mention(member, key))));
             }
             for (Member callee : body.targets(call)) {
-                lasting(callee).ifPresent(each -> found.add(seenFrom(member, call, each)));
+                if (depth < MAX_DEPTH) {
+                    lasting(in(callee, depth + 1)).ifPresent(each -> found.add(seenFrom(member, call, each)));
+                } else if (changing.contains(callee)) {
+                    // A callee that is not searched may set any key.
+                    found.add(change(member, call, Optional.of(new Mention(member, call))));
+                }
             }
         }
         changes.put(member, found);
         return found;
     }
 
-    /** A method that sets a key and clears it again changes nothing for its caller. */
-    private Optional<Change> lasting(Member callee) {
-        return in(callee).stream()
+    /** Returns the change that a method leaves to its caller. One that sets a key and clears it again leaves none. */
+    private static Optional<Change> lasting(List<Change> inMethod) {
+        boolean setsKey = inMethod.stream().anyMatch(each -> each.key().isPresent());
+        return inMethod.stream()
                 .reduce((earlier, later) -> later)
-                .filter(last ->
-                        last.key().isPresent() || settings(callee).findAny().isEmpty());
+                .filter(last -> last.key().isPresent() || !setsKey);
     }
 
     private Change seenFrom(Member caller, Expression.Call call, Change inCallee) {
