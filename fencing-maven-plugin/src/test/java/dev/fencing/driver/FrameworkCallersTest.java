@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Methods that a framework calls, in sources without a class path. */
 final class FrameworkCallersTest {
@@ -43,6 +45,20 @@ final class FrameworkCallersTest {
                     @PostMapping public void now() { task.run("a"); task.preview("a"); }
                 }
                 """)).singleElement().asString().contains("Purge.run");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"instead, false", "forgotten, true"})
+    void aFallbackIsNotCalledUnused(String writer, boolean isUnused) throws IOException {
+        List<String> messages = messages("""
+                @Service class Prices {
+                    Store store;
+                    @CircuitBreaker(name = "prices", fallbackMethod = "instead") public void fetch() {}
+                    void %s(Exception cause) { store.clear(); }
+                }
+                """.formatted(writer));
+
+        assertThat(messages).singleElement().matches(each -> each.contains("Nothing calls") == isUnused);
     }
 
     private List<String> messages(String code) throws IOException {

@@ -5,6 +5,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.SecondCallers;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.CodeSummaries;
@@ -66,6 +67,7 @@ public record PathMessages(CallGraph graph) {
                 && entries.isUncalled(member)
                 && !entries.mayBeJob(member)
                 && !entries.mayHaveUnseenCaller(member)
+                && !new SecondCallers(graph).mayCall(member)
                 && !member.method().name().equals("main");
     }
 
