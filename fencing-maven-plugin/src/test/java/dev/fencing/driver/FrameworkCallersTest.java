@@ -47,6 +47,16 @@ final class FrameworkCallersTest {
                 """)).singleElement().asString().contains("Purge.run");
     }
 
+    @Test
+    void anAspectIsNoRequestHandler() throws IOException {
+        assertThat(messages("""
+                @Aspect @Component class Audit {
+                    Store store;
+                    @org.aspectj.lang.annotation.After("execution(* *.run(..))") public void record() { store.clear(); }
+                }
+                """)).singleElement().asString().contains("for an aspect, outside a @NonJobWriter");
+    }
+
     @ParameterizedTest
     @CsvSource({"instead, false", "forgotten, true"})
     void aFallbackIsNotCalledUnused(String writer, boolean isUnused) throws IOException {

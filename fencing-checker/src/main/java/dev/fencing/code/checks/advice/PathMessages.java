@@ -80,7 +80,13 @@ public record PathMessages(CallGraph graph) {
         return Language.of(member.in().file().path());
     }
 
-    /** Returns the kind of an entry point as the report shows it. */
+    /** Returns the kind of a path's entry point as the report shows it. */
+    public static String kind(ReportedPath route) {
+        // An aspect is judged like a request, but it runs for whoever calls the advised method.
+        boolean isAspect = Trees.hasAnnotation(route.first().member().in().type().annotations(), "Aspect");
+        return route.start() == Start.REQUEST && isAspect ? "aspect" : kind(route.start());
+    }
+
     public static String kind(Start start) {
         return switch (start) {
             case JOB -> "fenced job";
@@ -190,9 +196,8 @@ public record PathMessages(CallGraph graph) {
 
     private String problem(ReportedPath route, List<PathStep> chain) {
         Reach reach = route.step().reach();
-        String a = (route.start() == Start.EVENT ? "an " : "a ")
-                + kind(route.start())
-                + (route.foreign() ? " of another module" : "");
+        String kind = kind(route);
+        String a = (kind.matches("[aeiou].*") ? "an " : "a ") + kind + (route.foreign() ? " of another module" : "");
         return switch (route.start()) {
             case JOB, ESCAPED -> {
                 if (route.start() == Start.JOB && reach.onJobConnection()) {

@@ -450,7 +450,7 @@ public final class PathCheck {
         return new EntryPoint(
                 step.table(),
                 PathMessages.name(step.member()),
-                PathMessages.kind(path.start()),
+                PathMessages.kind(path),
                 allowed ? EntryPoint.Status.ALLOWED : status,
                 step.member().in().file().path(),
                 step.member().method().span().start(),
