@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The searches for the calls that get a job's object or a writer's callback, where they cannot see everything. */
@@ -76,6 +77,28 @@ final class ObjectSearchesTest {
                 """);
 
         assertThat(messages(CheckRun.of(config("app")))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"task, 1", "tasks.get(0), 1", "name, 0"})
+    void aJobMayPassAWriterAsAnObject(String argument, int warnings) throws IOException {
+        write("app/Purge.java", WRITER + """
+                class Saver implements org.vendor.Task {
+                    JdbcTemplate jdbc;
+                    @Override public void perform() { jdbc.update("DELETE FROM parcel"); }
+                }
+                @Service class Purge {
+                    org.vendor.Engine engine;
+                    Object task = new Saver();
+                    List<Object> tasks = List.of(new Saver());
+                    Object name = "purge";
+                    @FencedJob("purge") public void run() { engine.launch(%s); }
+                }
+                """.formatted(argument));
+
+        assertThat(messages(CheckRun.of(config("app"))))
+                .hasSize(warnings)
+                .allMatch(each -> each.startsWith("The job Purge.run may trigger"));
     }
 
     @Test

@@ -28,6 +28,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.types.Usages;
@@ -234,17 +235,25 @@ final class Triggers {
                         isTask ? Kind.OTHER_THREAD : Kind.UNKNOWN_THREAD));
     }
 
-    /**
-     * Without a class path, the search reaches most values of unknown type, and each call on one would be a trigger.
-     */
+    /** Whether a call that the search has reached may run a method of its operand. */
     private boolean mayRun(CallOperand operand, Member method) {
+        Expression.Call call = operand.call();
+        if (call.name().equals(method.method().name()) || new HandOffs(graph).startsTask(operand)) {
+            return true;
+        }
         TypedBody body = graph.body(operand.member());
-        return operand.call().name().equals(method.method().name())
-                || new HandOffs(graph).startsTask(operand)
-                || body.operands(operand.call(), operand.position(), false).stream()
-                        .map(each -> body.type(each).content())
-                        .anyMatch(type ->
-                                type.isKnown() && !type.isAny() && module.areRelated(type.name(), method.className()));
+        for (Expression value : body.operands(call, operand.position(), false)) {
+            StaticType type = body.type(value).content();
+            // Without a class path, the search reaches most values of unknown type, and each trigger starts further
+            // searches. So an unknown type never counts, and Object counts only where a job passes it on.
+            boolean mayBeObject = type.isAny()
+                    ? !operand.isReceiver() && orm.scopes().isFenced(operand.member(), call)
+                    : type.isKnown() && module.areRelated(type.name(), method.className());
+            if (mayBeObject) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private List<Trigger> ofStored(Mention closure) {
