@@ -45,7 +45,7 @@ public final class BareObjects {
     private final Map<String, Boolean> existing = new HashMap<>();
     private final IdentityHashMap<Expression, Optional<List<CallOperand>>> calls = new IdentityHashMap<>();
 
-    /** Makes an object whose searches are at the expense of the given budgets. */
+    /** Each search runs at the expense of the budget that {@code budgets} gives it. */
     public BareObjects(CallGraph graph, Supplier<Budget> budgets) {
         this.budgets = budgets;
         this.graph = graph;
@@ -104,7 +104,7 @@ public final class BareObjects {
                 .map(all -> all.stream().filter(each -> mayBe(each, type)).toList());
     }
 
-    /** That has a search of its own, which concerns no other subclass. */
+    /** The {@code this} of a subclass has a search of its own, which concerns no other subclass. */
     private boolean isThisOfSubclass(Mention value, String type) {
         String own = value.member().className();
         return Trees.isItself(value.at())
@@ -119,7 +119,7 @@ public final class BareObjects {
                 .anyMatch(each -> graph.mayBe(body.type(each).content().name(), type));
     }
 
-    /** Examples are {@code getBean(job.getClass())} and {@code initializeBean(job, name)}, which return a proxy. */
+    /** Whether a call returns another object than it is given, as {@code initializeBean(job, name)} returns a proxy. */
     private boolean isOtherObject(Mention value) {
         TypedBody body = graph.body(value.member());
         if (!(value.at() instanceof Expression.Call call) || body.type(call).isContainer()) {
@@ -139,7 +139,7 @@ public final class BareObjects {
         } else if (!body.types().named(use.at()).equals(Optional.of(type))) {
             return Optional.empty();
         }
-        // Job::new, or a generated builder
+        // This is Job::new, or a static method without source, which is a generated builder or factory.
         return body.syntax()
                 .calledOn(use.at())
                 .filter(call -> call.name().equals(BodySyntax.CONSTRUCTOR)
@@ -168,18 +168,11 @@ public final class BareObjects {
 
     private boolean creates(Mention use, String type) {
         TypedBody body = graph.body(use.member());
-        if (use.at() instanceof Expression.New made) {
-            return module.qualified(made.type(), use.member().in()).equals(type) && !isOnlyBean(body, made);
+        Expression creation = creation(use, type).map(Mention::at).orElse(null);
+        if (creation instanceof Expression.New made) {
+            return !isOnlyBean(body, made);
         }
-        // A static method without source is a generated builder or factory.
-        return body.types()
-                .named(use.at())
-                .filter(type::equals)
-                .flatMap(any -> body.syntax().parent(use.at()))
-                .filter(parent -> parent instanceof Expression.Call call
-                        ? body.targets(call).isEmpty()
-                        : Trees.methodOf(parent).equals("new"))
-                .isPresent();
+        return creation instanceof Expression.Call call && body.targets(call).isEmpty();
     }
 
     private boolean isOnlyBean(TypedBody body, Expression.New made) {

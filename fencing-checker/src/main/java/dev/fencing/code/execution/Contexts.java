@@ -177,15 +177,10 @@ public final class Contexts {
                         return leaves ? context.as(Start.ESCAPED) : context;
                     } else if (inferred.isPresent()) {
                         return startingIn(member, inferred.get(), false);
-                    } else if (!declared.isEmpty()) {
-                        return new Context(context.start(), declared, context.foreign(), inRequest);
                     }
-                    boolean outlastsWriter = leaves || place == Placement.CARRIED;
-                    return new Context(
-                            context.start(),
-                            outlastsWriter ? Map.of() : context.nonJobTables(),
-                            context.foreign(),
-                            inRequest);
+                    boolean keepsWriter = declared.isEmpty() && !leaves && place != Placement.CARRIED;
+                    Map<TableName, String> tables = keepsWriter ? context.nonJobTables() : declared;
+                    return new Context(context.start(), tables, context.foreign(), inRequest);
                 })
                 .collect(Collectors.toSet());
     }

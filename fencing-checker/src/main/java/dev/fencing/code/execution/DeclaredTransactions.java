@@ -29,6 +29,11 @@ public record DeclaredTransactions(CallGraph graph) {
                 .findFirst();
     }
 
+    /** Whether the proxy opens a transaction for a caller that has none. */
+    public boolean opens(Member member) {
+        return of(member).filter(TransactionalAnnotation::opens).isPresent();
+    }
+
     /** Whether the nearest one is on the method, or on one that it overrides, rather than on a class. */
     boolean isOnMethod(Member member) {
         return graph.inheritedAnnotations(member).anyMatch(each -> each.is(Transactions.ANNOTATION));

@@ -103,7 +103,7 @@ public record HandOffs(CallGraph graph) {
     }
 
     /**
-     * Whether a call runs an operand on another thread, as in {@code pool.execute(task)} and {@code thread.start()}.
+     * Whether a call runs an operand on another thread, as {@code pool.execute(task)} and {@code thread.start()} do.
      */
     public boolean startsTask(CallOperand task) {
         TypedBody body = graph.body(task.member());

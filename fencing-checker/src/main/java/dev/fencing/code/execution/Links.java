@@ -1,5 +1,6 @@
 package dev.fencing.code.execution;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
@@ -22,6 +23,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -97,6 +99,11 @@ public final class Links {
                 key -> Stream.of(byName(member), ofTask(member), fromCompiled(member))
                         .flatMap(links -> links)
                         .toList());
+    }
+
+    /** Returns some members and all to which edges lead from them, the nearest first. */
+    public Set<Member> below(Collection<Member> members) {
+        return Worklist.closure(members, each -> from(each).stream().map(Link::callee));
     }
 
     /** Returns some members, and all from which edges lead to them. */

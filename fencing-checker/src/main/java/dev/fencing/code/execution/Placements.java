@@ -100,7 +100,7 @@ public final class Placements {
         return place == Placement.ELSEWHERE || (place == Placement.SEPARATE && isAsynchronous(member));
     }
 
-    /** Whether an edge or a write in the place {@code CARRIED} only waits for the commit, and is no carried task. */
+    /** Whether code has the place {@code CARRIED} because it waits for the commit, and not as a carried task. */
     public boolean isAtEndOfTransaction(Member member, Expression code) {
         TypedBody body = graph.body(member);
         // A call that itself runs in place leads to a listener of its event.

@@ -10,7 +10,6 @@ import dev.fencing.code.resolve.PlatformClasses;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.Set;
@@ -18,8 +17,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the signs that a framework calls a method which the sources call too. Having a caller, it is no entry point, so
- * a request's accepted path would hide the framework's.
+ * Finds the signs that a framework calls a method which the sources call too. Such a method is not an entry point, so
+ * the accepted path of a request would hide the path of the framework.
  *
  * <pre>{@code
  * class Sync implements CommandLineRunner { public void run(String... args) { … } }
@@ -32,7 +31,7 @@ public record SecondCallers(CallGraph graph) {
         if (!member.hasBody() || member.isConstructor()) {
             return false;
         }
-        return hasSuchAnnotation(member)
+        return hasCallbackAnnotation(member)
                 || implementsLibrary(member)
                 || graph.overridden(member).anyMatch(this::redeclaresLibrary)
                 || isNamedInAnnotation(member);
@@ -43,12 +42,12 @@ public record SecondCallers(CallGraph graph) {
         return !member.isConstructor() && (Links.of(graph).overridesLibrary(member) || implementsLibrary(member));
     }
 
-    private boolean hasSuchAnnotation(Member member) {
+    private boolean hasCallbackAnnotation(Member member) {
         if (graph.methodAnnotations(member)
                 .anyMatch(each -> BackgroundWork.isFallback(each) || ManagedEntities.isWriteCallback(each))) {
             return true;
         }
-        // Most unknown annotations only wrap a call. That of a timer, which has no arguments, or of advice starts one.
+        // Most unknown annotations only wrap a call. One may start a call on advice, or on a method that fits a timer.
         boolean mayStart =
                 (member.method().isVoid() && member.method().parameters().isEmpty())
                         || Names.hasAnnotation(member.in().type().annotations(), "Aspect"::equals);
@@ -78,20 +77,27 @@ public record SecondCallers(CallGraph graph) {
                 .flatMap(type -> {
                     // The JDK is known even without a class path, where the types of java.lang are unqualified.
                     String qualified = type.contains(".") ? type : "java.lang." + type;
-                    if (PlatformClasses.instanceMethods(qualified).orElse(Set.of()).contains(name)) {
+                    if (PlatformClasses.instanceMethods(qualified)
+                            .orElse(Set.of())
+                            .contains(name)) {
                         return inJdk(qualified, name);
                     }
-                    return module.outside().methods(type, name, member.method().parameters().size()).stream()
+                    return module
+                            .outside()
+                            .methods(type, name, member.method().parameters().size())
+                            .stream()
                             .map(module.methods()::parameters);
                 });
     }
 
     private static Stream<List<StaticType>> inJdk(String type, String method) {
         try {
-            return Stream.of(Class.forName(type, false, ClassLoader.getPlatformClassLoader()).getMethods())
+            return Stream.of(Class.forName(type, false, ClassLoader.getPlatformClassLoader())
+                            .getMethods())
                     .filter(each -> each.getName().equals(method))
                     .map(each -> Stream.of(each.getParameterTypes())
-                            .map(parameter -> StaticType.of(parameter.getTypeName().replace('$', '.')))
+                            .map(parameter ->
+                                    StaticType.of(parameter.getTypeName().replace('$', '.')))
                             .toList());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(e);
@@ -126,15 +132,15 @@ public record SecondCallers(CallGraph graph) {
 
     /** Examples are {@code fallbackMethod = "retry"} in its class, and {@code initMethod = "start"} on its bean. */
     private boolean isNamedInAnnotation(Member member) {
+        ProgramIndex module = graph.module();
         String name = member.method().name();
         return graph.inFilesWith('"' + name + '"')
-                .filter(each -> graph.module().areRelated(each.className(), member.className())
-                        || graph.module().areRelated(graph.module().resultOf(each), member.className()))
+                .filter(each -> module.areRelated(each.className(), member.className())
+                        || module.areRelated(module.resultOf(each), member.className()))
                 .flatMap(each -> each.method().annotations().stream())
-                .flatMap(annotation -> annotation.values().keySet().stream()
-                        .filter(element -> element.endsWith("Method"))
-                        .flatMap(element -> annotation.value(element).stream()))
-                .anyMatch(value -> value instanceof Expression.Text text
+                .flatMap(annotation -> annotation.values().entrySet().stream())
+                .anyMatch(element -> element.getKey().endsWith("Method")
+                        && element.getValue() instanceof Expression.Text text
                         && text.text().text().equals(name));
     }
 }
