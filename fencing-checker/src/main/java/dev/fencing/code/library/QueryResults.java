@@ -93,9 +93,7 @@ public final class QueryResults {
         return UNWRAP.contains(method);
     }
 
-    /**
-     * Whether a step of a stream passes on only rows that it gets. {@code arguments} has the methods that make its own.
-     */
+    /** Whether a step of a stream adds no rows. {@code arguments} are method names, such as {@code toList}. */
     public static boolean keepsRows(String method, List<String> arguments) {
         return method.equals("filter")
                 || (method.equals("collect")

@@ -10,6 +10,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -78,6 +79,14 @@ final class BeanMethods {
                         .map(element -> graph.module().string(each, element, in)))
                 .filter(each -> !each.isEmpty())
                 .findFirst();
+    }
+
+    /** The qualifier of a setter applies to its parameter. That of a bean method names the bean itself. */
+    List<Annotation> qualifiers(Member member, Parameter parameter) {
+        return contains(member)
+                ? parameter.annotations()
+                : Stream.concat(parameter.annotations().stream(), member.method().annotations().stream())
+                        .toList();
     }
 
     /** Traces the bean of a name. One that the sources do not declare is on another pool, unless Boot creates it. */

@@ -63,6 +63,10 @@ public final class Paths {
         boolean isAtFault(Member caller, Expression call, Member callee);
     }
 
+    /** A message names only one of several members, which must not depend on the order of the files. */
+    public static final Comparator<Member> MEMBER_ORDER = Comparator.comparing(Member::className)
+            .thenComparing(each -> each.method().span().start());
+
     private static final Comparator<Reach> ORDER = Comparator.comparing(
                     (Reach each) -> each.table().name().toString())
             .thenComparing(Reach::cover)
@@ -84,7 +88,6 @@ public final class Paths {
     private final Function<Member, List<PathWrite>> writes;
     private final Allowances allows;
     private final ClaimChecks checks;
-    private final Map<FencedTable, List<Member>> requests = new HashMap<>();
     private final Map<Member, Boolean> withSecondCaller = new HashMap<>();
     private final Map<Member, Boolean> belowCheck = new HashMap<>();
     private final Map<PathStep.Key, List<ReachedWrite>> below = new HashMap<>();
@@ -125,16 +128,13 @@ public final class Paths {
         return mayReach(member) ? steps.computeIfAbsent(member.method(), key -> find(member)) : List.of();
     }
 
-    /**
-     * Returns the steps of all members whose findings are reported now, in an order that does not depend on that of the
-     * files.
-     */
+    /** Returns the steps of all members whose findings are reported now. */
     public Stream<PathStep> allSteps() {
-        return reachingWrites().stream()
-                .filter(contexts::isChecked)
-                .sorted(Comparator.comparing(Member::className)
-                        .thenComparing(each -> each.method().span().start()))
-                .flatMap(this::stepsUnlessFailing);
+        return checkedMembers().flatMap(this::stepsUnlessFailing);
+    }
+
+    Stream<Member> checkedMembers() {
+        return reachingWrites().stream().filter(contexts::isChecked).sorted(MEMBER_ORDER);
     }
 
     Stream<PathStep> stepsUnlessFailing(Member member) {
@@ -152,7 +152,7 @@ public final class Paths {
     }
 
     /** The search starts at the writes, so that the calls of all other members need not be resolved. */
-    Set<Member> reachingWrites() {
+    public Set<Member> reachingWrites() {
         if (above == null) {
             above = Links.of(graph)
                     .above(Stream.concat(writing.get(), graph.compiled().callersOfOtherRoots().stream()));
@@ -185,21 +185,6 @@ public final class Paths {
                 .filter(step -> step.start().isEmpty())
                 .map(step -> step.reach().table())
                 .collect(Collectors.toSet());
-    }
-
-    /** Returns the handlers whose requests write a table because of its {@code requestsMayWrite}, by name. */
-    public List<Member> requests(FencedTable table) {
-        if (!table.requestsMayWrite()) {
-            return List.of();
-        }
-        return requests.computeIfAbsent(
-                table,
-                key -> reachingWrites().stream()
-                        .filter(member -> Handlers.of(graph).contains(member)
-                                && tables(member).contains(table))
-                        .sorted(Comparator.comparing(Member::className)
-                                .thenComparing(each -> each.method().span().start()))
-                        .toList());
     }
 
     /** Returns how the path of a step begins, unless that is up to the callers of its member. */

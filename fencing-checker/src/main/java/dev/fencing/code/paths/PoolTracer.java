@@ -15,7 +15,6 @@ import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
@@ -190,7 +189,7 @@ public final class PoolTracer {
         Optional<String> qualifier = position >= 0
                 ? beans.qualifier(
                         member.in(),
-                        qualifiers(member, member.method().parameters().get(position)))
+                        beans.qualifiers(member, member.method().parameters().get(position)))
                 : graph.body(member)
                         .field(pool.at())
                         .flatMap(known ->
@@ -211,7 +210,7 @@ public final class PoolTracer {
         } else if (!same.isEmpty()) {
             return in(member, same.stream());
         } else if (Trees.isItself(value)) {
-            return Optional.of(setOn(member.className()));
+            return Optional.of(new PoolSetters(graph).givenTo(member.className()));
         } else if (value instanceof Expression.Element element) {
             return in(member, Stream.of(element.array()));
         } else if (value instanceof Expression.Array array) {
@@ -249,17 +248,15 @@ public final class PoolTracer {
         if (DataSources.bypasses(body.owner(call), call.name())
                 || body.targets(call).stream().anyMatch(beans::makesNewPool)) {
             return Optional.empty();
-        } else if (body.targets(call).stream().anyMatch(this::configuresItsArgument)) {
+        } else if (body.targets(call).stream()
+                .anyMatch(each -> !beans.contains(each) && new PoolSetters(graph).setsOnlyParameters(each))) {
+            // One helper often builds the templates or factories of all pools, so its other callers must not count.
             return arguments(body, call.arguments());
         } else if (!body.targets(call).isEmpty()) {
             return beans.results(targets(body, call));
-        } else if (DataSources.looksUpBean(call.name())
-                && !call.arguments().isEmpty()
-                && call.arguments().get(0) instanceof Expression.Text name) {
-            return beans.named(name.text().text());
-        } else if (selectsInjectedBean(body, call)
+        } else if (!call.arguments().isEmpty()
                 && call.arguments().get(0) instanceof Expression.Text name
-                && beans.isDeclared(name.text().text())) {
+                && looksUpBean(body, call, name.text().text())) {
             return beans.named(name.text().text());
         } else if (body.types().isStatic(call)
                 && (call.receiver().isPresent() || !call.arguments().isEmpty())) {
@@ -274,62 +271,16 @@ public final class PoolTracer {
                         Stream.of(new Mention(member, body.receiver(call)))));
     }
 
-    /** Spring fills an injected map with the beans under their names. */
-    private boolean selectsInjectedBean(TypedBody body, Expression.Call call) {
+    private boolean looksUpBean(TypedBody body, Expression.Call call, String name) {
+        if (DataSources.looksUpBean(call.name())) {
+            return true;
+        }
+        // Spring fills an injected map with the beans under their names.
         return call.name().equals("get")
                 && call.arguments().size() == 1
                 && Containers.isKeyed(body.owner(call))
-                && ProxyTracer.of(graph).isOnInjectedBean(body.member(), call);
-    }
-
-    /** One helper often builds the templates or factories of all pools, so its other callers must not count. */
-    private boolean configuresItsArgument(Member helper) {
-        List<Mention> pools = setters(helper)
-                .flatMap(call -> call.arguments().stream())
-                .map(each -> new Mention(helper, each))
-                .toList();
-        return !pools.isEmpty()
-                && !beans.contains(helper)
-                && pools.stream().allMatch(each -> graph.parameter(each) >= 0);
-    }
-
-    /** Returns the pools that setters give to the objects of a class, such as a {@code JdbcDaoSupport}. */
-    private Stream<Mention> setOn(String type) {
-        return graph
-                .module()
-                .shared(
-                        Assigned.class,
-                        type,
-                        () -> new Assigned(graph.calling(DataSources::setsPool)
-                                .flatMap(member -> setters(member)
-                                        .filter(call -> {
-                                            TypedBody body = graph.body(member);
-                                            String owner = Trees.isItself(body.receiver(call))
-                                                    ? member.className()
-                                                    : body.owner(call);
-                                            return graph.isApplication(owner)
-                                                    && graph.module().isSubtype(type, owner);
-                                        })
-                                        .flatMap(call -> call.arguments().stream())
-                                        .map(pool -> new Mention(member, pool)))
-                                .toList()))
-                .values()
-                .stream();
-    }
-
-    private Stream<Expression.Call> setters(Member member) {
-        TypedBody body = graph.body(member);
-        return body.syntax().calls().stream()
-                .filter(call ->
-                        DataSources.setsPool(call.name()) && body.targets(call).isEmpty());
-    }
-
-    /** The qualifier of a setter applies to its parameter. That of a bean method names the bean itself. */
-    private List<Annotation> qualifiers(Member member, Parameter parameter) {
-        return beans.contains(member)
-                ? parameter.annotations()
-                : Stream.concat(parameter.annotations().stream(), member.method().annotations().stream())
-                        .toList();
+                && ProxyTracer.of(graph).isOnInjectedBean(body.member(), call)
+                && beans.isDeclared(name);
     }
 
     private List<Member> targets(TypedBody body, Expression.Call call) {
@@ -367,18 +318,15 @@ public final class PoolTracer {
     }
 
     private List<Mention> assigned(KnownField known) {
-        return Stream.concat(
-                        known.field().initializer().map(value -> new Mention(Member.of(known), value)).stream(),
-                        Stream.concat(
-                                new Usages(graph.module()).writes(known).stream(),
-                                Containers.isContainer(known.field().type())
-                                                || SpringTransactions.takesPool(
-                                                        known.field().type())
-                                        ? new Usages(graph.module())
-                                                .accesses(known)
-                                                .flatMap(this::addedBy)
-                                        : Stream.empty()))
-                .toList();
+        Usages usages = new Usages(graph.module());
+        List<Mention> values = new ArrayList<>();
+        known.field().initializer().ifPresent(value -> values.add(new Mention(Member.of(known), value)));
+        values.addAll(usages.writes(known));
+        if (Containers.isContainer(known.field().type())
+                || SpringTransactions.takesPool(known.field().type())) {
+            usages.accesses(known).flatMap(this::addedBy).forEach(values::add);
+        }
+        return values;
     }
 
     private Optional<Stream<Mention>> ofVariable(Mention use) {
@@ -396,7 +344,7 @@ public final class PoolTracer {
         }
         Parameter parameter = member.method().parameters().get(position);
         Optional<Stream<Mention>> given = graph.callers(member).isEmpty()
-                ? beans.injected(member.in(), parameter.type(), parameter.name(), qualifiers(member, parameter))
+                ? beans.injected(member.in(), parameter.type(), parameter.name(), beans.qualifiers(member, parameter))
                 : Optional.of(graph.arguments(member, position));
         return given.map(each -> Stream.concat(each, assigned));
     }
@@ -409,13 +357,11 @@ public final class PoolTracer {
 
     private Stream<Mention> addedBy(Mention use) {
         TypedBody body = graph.body(use.member());
-        return body.syntax().consumer(use.at()).isEmpty()
-                        && body.syntax().parent(use.at()).orElse(null) instanceof Expression.Call call
-                        && (body.type(use.at()).isContainer()
-                                ? Containers.stores(call.name())
-                                : DataSources.setsPool(call.name()))
-                ? call.arguments().stream().map(each -> new Mention(use.member(), each))
-                : Stream.empty();
+        Predicate<String> adds = body.type(use.at()).isContainer() ? Containers::stores : DataSources::setsPool;
+        return body.syntax().calledOn(use.at()).stream()
+                .filter(call -> adds.test(call.name()))
+                .flatMap(call -> call.arguments().stream())
+                .map(each -> new Mention(use.member(), each));
     }
 
     private static Optional<Stream<Mention>> arguments(TypedBody body, List<Expression> arguments) {

@@ -35,7 +35,7 @@ public record Reach(
         DECLARED,
         /** One does that says that a stale write does no harm. */
         BACKGROUND,
-        /** None does, and one around the caller has returned by then. But the write is still on the caller's thread. */
+        /** None does. The write is on the caller's thread, but after the commit, when a writer there has returned. */
         AFTER_COMMIT,
         /** None does, and one around the caller would not apply. */
         IMPOSSIBLE
@@ -135,7 +135,7 @@ public record Reach(
         return staysWithCaller() ? with(Cover.IMPOSSIBLE) : this;
     }
 
-    /** The same for code at the end of the caller's transaction. Only a request tells that from another thread. */
+    /** The same for code at the end of the caller's transaction, which is still part of a request. */
     Reach afterCommit() {
         return table.requestsMayWrite() && staysWithCaller() ? with(Cover.AFTER_COMMIT) : beyondWriters();
     }

@@ -9,7 +9,6 @@ import dev.fencing.code.paths.Reach.Cover;
 import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.resolve.Member;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -53,13 +52,8 @@ public final class Remedies {
         this.contexts = orm.scopes();
         this.entries = EntryPoints.of(orm.graph());
         this.roles = new Roles(orm.graph().module());
-        List<ReportedPath> all = paths.reachingWrites().stream()
-                .filter(contexts::isChecked)
-                // A message names only one path, which must not depend on the order of the files.
-                .sorted(Comparator.comparing(Member::className)
-                        .thenComparing(each -> each.method().span().start()))
-                .flatMap(this::beginningIn)
-                .toList();
+        List<ReportedPath> all =
+                paths.checkedMembers().flatMap(this::beginningIn).toList();
         toTransactions(all);
         toGenericHelpers(all);
         toServices(all);

@@ -99,7 +99,7 @@ public final class SessionFactories {
         if (type.isInterface()) {
             return ofInterface(type);
         }
-        // An entity runs where its repositories do, and a generic service where the mapper does that it names.
+        // An entity runs on the factory of its repositories. A generic service runs on that of the mapper it names.
         String name = type.type().qualifiedName();
         boolean isEntity = Trees.hasAnnotation(type.type().annotations(), "Entity");
         Stream<Known> interfaces = isEntity
@@ -131,7 +131,7 @@ public final class SessionFactories {
             return own.stream().flatMap(scan -> scan.factory().isEmpty() ? byDefault(all) : named(scan));
         } else if (library.equals(MYBATIS)
                 && graph.calling("MapperScannerConfigurer").findAny().isPresent()) {
-            // Which packages that scans is not read.
+            // The packages of that scanner are not read, so the mapper may be on any factory.
             return all.stream().map(this::judge);
         }
         return library.equals(JPA) || new MapperInterfaces(module).isMapper(type) ? byDefault(all) : Stream.empty();

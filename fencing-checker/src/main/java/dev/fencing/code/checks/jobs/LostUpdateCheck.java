@@ -12,6 +12,7 @@ import dev.fencing.code.entity.NonJobUpdates;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.RowLocks;
 import dev.fencing.code.execution.DeclaredTransactions;
+import dev.fencing.code.execution.Handlers;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.JobThreadCode;
 import dev.fencing.code.execution.Links;
@@ -34,8 +35,10 @@ import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -54,6 +57,7 @@ final class LostUpdateCheck {
     private final Paths paths;
     private final MethodWrites writes;
     private final EntityChanges throughWriters;
+    private final Map<FencedTable, List<Member>> requests = new HashMap<>();
     private @Nullable Set<Member> aboveWriters;
 
     LostUpdateCheck(OrmAnalysis orm, Paths paths, MethodWrites writes) {
@@ -76,7 +80,7 @@ final class LostUpdateCheck {
             for (Entity entity : orm.changes().affected(site.origin().change())) {
                 for (FencedTable table : overwritten(entity, site.origin().change())) {
                     if (!reported.contains(table) && isExposed(member, site, entity)) {
-                        rival(member, site, entity, table).ifPresent(writer -> {
+                        undoneWriter(member, site, entity, table).ifPresent(writer -> {
                             reported.add(table);
                             report(member, site, entity, table, writer, findings);
                         });
@@ -106,13 +110,26 @@ final class LostUpdateCheck {
     }
 
     /** Returns a non-job writer or a request whose edit a change can undo. */
-    private Optional<Member> rival(Member member, Site site, Entity entity, FencedTable table) {
-        List<Member> requests = paths.requests(table);
-        Optional<Member> any = writers.among(requests).or(() -> writers.of(entity, table));
+    private Optional<Member> undoneWriter(Member member, Site site, Entity entity, FencedTable table) {
+        List<Member> handlers = requests(table);
+        Optional<Member> any = writers.among(handlers).or(() -> writers.of(entity, table));
         ColumnConflicts conflicts = new ColumnConflicts(orm, writes, entity, table);
         return any.isPresent() && conflicts.writesOnlyChanges()
-                ? conflicts.writer(site.origin().change(), jobsAt(member, site).toList(), requests)
+                ? conflicts.writer(site.origin().change(), jobsAt(member, site).toList(), handlers)
                 : any;
+    }
+
+    /** Returns the handlers that write a table because of its {@code requestsMayWrite}. */
+    private List<Member> requests(FencedTable table) {
+        return table.requestsMayWrite() ? requests.computeIfAbsent(table, this::findRequests) : List.of();
+    }
+
+    private List<Member> findRequests(FencedTable table) {
+        Handlers handlers = Handlers.of(orm.graph());
+        return paths.reachingWrites().stream()
+                .filter(each -> handlers.contains(each) && paths.tables(each).contains(table))
+                .sorted(Paths.MEMBER_ORDER)
+                .toList();
     }
 
     private Stream<Member> jobsAt(Member member, Site site) {
@@ -142,22 +159,23 @@ final class LostUpdateCheck {
 
     /** Whether a change, or each change in the method that it calls, follows a clear of the persistence context. */
     private boolean isDetached(TypedBody body, Expression change, Entity entity) {
+        if (mayMerge(body, entity)) {
+            // A merge writes the change after all.
+            return false;
+        }
         List<Member> helpers = change instanceof Expression.Call call ? body.targetsWithBody(call) : List.of();
+        return followsClear(body, change)
+                || (!helpers.isEmpty() && helpers.stream().allMatch(each -> changesOnlyDetached(each, entity)));
+    }
+
+    private boolean changesOnlyDetached(Member helper, Entity entity) {
+        TypedBody body = orm.graph().body(helper);
         return !mayMerge(body, entity)
-                && (followsClear(body, change)
-                        || (!helpers.isEmpty()
-                                && helpers.stream()
-                                        .map(orm.graph()::body)
-                                        .allMatch(helper -> !mayMerge(helper, entity)
-                                                && orm.changes().in(helper.member()).stream()
-                                                        .allMatch(each -> followsClear(helper, each.at())))));
+                && orm.changes().in(helper).stream().allMatch(each -> followsClear(body, each.at()));
     }
 
     private boolean mayMerge(TypedBody body, Entity entity) {
-        return Worklist.closure(
-                        List.of(body.member()),
-                        each -> Links.of(orm.graph()).from(each).stream().map(Links.Link::callee))
-                .stream()
+        return Links.of(orm.graph()).below(List.of(body.member())).stream()
                 .map(orm.graph()::body)
                 .anyMatch(in -> in.syntax().calls().stream()
                         .filter(call -> in.operations(call).stream().anyMatch(Operation::isSink))
@@ -166,12 +184,15 @@ final class LostUpdateCheck {
                                 orm.graph().mayBe(in.type(each).content().name(), entity.className())));
     }
 
+    /** Whether the persistence context is always cleared between the load of an entity and its change. */
     private static boolean followsClear(TypedBody body, Expression change) {
         BodySyntax syntax = body.syntax();
         Expression object = body.receiver(Trees.changedBy(change).orElse(change));
-        int loaded = syntax.isReassigned(object)
-                ? Integer.MAX_VALUE
-                : syntax.variable(object).map(each -> each.span().end()).orElse(Integer.MAX_VALUE);
+        if (syntax.isReassigned(object) || syntax.variable(object).isEmpty()) {
+            // It may have been loaded after the clear.
+            return false;
+        }
+        int loaded = syntax.variable(object).orElseThrow().span().end();
         return syntax.nodes(Statement.Block.class)
                 .filter(block -> block.span().contains(change.span()))
                 .flatMap(block -> block.statements().stream())
@@ -224,7 +245,7 @@ final class LostUpdateCheck {
                 site.at().span(),
                 table.name(),
                 "A job changes this " + name + " without a lock or a version, so it undoes what the "
-                        + (paths.requests(table).contains(writer) ? "request handler " : "@NonJobWriter ")
+                        + (requests(table).contains(writer) ? "request handler " : "@NonJobWriter ")
                         + PathMessages.name(writer) + " commits between the job's read and its write.",
                 "Load " + name + " with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
                         + " and in the writer. Put that lock on a new finder. It fails outside a transaction, so make"

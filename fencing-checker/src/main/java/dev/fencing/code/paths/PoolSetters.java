@@ -1,0 +1,50 @@
+package dev.fencing.code.paths;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the pools that the sources pass to a library's setter, as in {@code setDataSource(depot)}. */
+record PoolSetters(CallGraph graph) {
+
+    private record Pools(List<Mention> values) {}
+
+    /** Returns the pools that the objects of an own class get, such as those of a {@code JdbcDaoSupport}. */
+    Stream<Mention> givenTo(String type) {
+        return graph.module().shared(Pools.class, type, () -> new Pools(find(type))).values().stream();
+    }
+
+    /** Whether a method sets a pool, and only ever one that it is given. */
+    boolean setsOnlyParameters(Member method) {
+        List<Mention> pools = pools(method, setters(graph.body(method))).toList();
+        return !pools.isEmpty() && pools.stream().allMatch(each -> graph.parameter(each) >= 0);
+    }
+
+    private List<Mention> find(String type) {
+        return graph.calling(DataSources::setsPool)
+                .map(graph::body)
+                .flatMap(body -> pools(body.member(), setters(body).filter(call -> mayBeOn(type, body, call))))
+                .toList();
+    }
+
+    private boolean mayBeOn(String type, TypedBody body, Expression.Call setter) {
+        String owner = Trees.isItself(body.receiver(setter)) ? body.member().className() : body.owner(setter);
+        return graph.isApplication(owner) && graph.module().isSubtype(type, owner);
+    }
+
+    private static Stream<Expression.Call> setters(TypedBody body) {
+        return body.syntax().calls().stream()
+                .filter(call ->
+                        DataSources.setsPool(call.name()) && body.targets(call).isEmpty());
+    }
+
+    private static Stream<Mention> pools(Member member, Stream<Expression.Call> setters) {
+        return setters.flatMap(call -> call.arguments().stream()).map(pool -> new Mention(member, pool));
+    }
+}
