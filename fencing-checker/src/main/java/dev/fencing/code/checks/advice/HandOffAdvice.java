@@ -13,18 +13,24 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Writes the fixes for work that has left its job: a task, a listener, a fallback or an aspect. A lease of its own or
  * an exemption would pass the check, and still store the value that a superseded job has handed over.
  */
-record HandOffAdvice(CallGraph graph) {
+public record HandOffAdvice(CallGraph graph) {
 
     static final String CARRY = "Create the task in the job, pass it through CurrentJob.carry(task), and wait for it.";
 
     static final String READ_AGAIN =
             " Take only ids from its caller, and read the values again, or it can store stale ones.";
+
+    /** Returns the annotation that suspends a caller's transaction, and keeps a method's own if it has one. */
+    public static String suspending(boolean hasTransaction) {
+        return "@Transactional(propagation = Propagation." + (hasTransaction ? "REQUIRES_NEW" : "NOT_SUPPORTED") + ")";
+    }
 
     /** Returns the fix for an asynchronous method that a fenced job calls. */
     String keepInJob(Member async) {
@@ -45,28 +51,18 @@ record HandOffAdvice(CallGraph graph) {
     /** On its caller's thread, the method would join a transaction that is read-only or over, and store nothing. */
     private String ownTransaction(Member async) {
         Links links = Links.of(graph);
-        if (links.above(links.to(async).stream().map(Links.Link::caller)).stream()
-                .noneMatch(this::mayDiscardWrites)) {
-            return "";
-        }
-        boolean hasTransaction = new DeclaredTransactions(graph)
-                .of(async)
-                .filter(TransactionalAnnotation::opens)
-                .isPresent();
-        return ", and give it @Transactional(propagation = Propagation."
-                + (hasTransaction ? "REQUIRES_NEW" : "NOT_SUPPORTED") + ")";
+        Set<Member> callers = links.above(links.to(async).stream().map(Links.Link::caller));
+        return callers.stream().anyMatch(this::mayDiscardWrites)
+                ? ", and give it " + suspending(new DeclaredTransactions(graph).opens(async))
+                : "";
     }
 
     private boolean mayDiscardWrites(Member caller) {
-        return new DeclaredTransactions(graph)
-                        .of(caller)
-                        .filter(TransactionalAnnotation::mayBeReadOnly)
-                        .isPresent()
+        Optional<TransactionalAnnotation> transaction = new DeclaredTransactions(graph).of(caller);
+        Stream<Method> withCallbacks = graph.body(caller).syntax().nodes(Method.class);
+        return transaction.filter(TransactionalAnnotation::mayBeReadOnly).isPresent()
                 || FrameworkCalls.of(graph).runsAfterTransaction(caller)
-                || graph.body(caller)
-                        .syntax()
-                        .nodes(Method.class)
-                        .anyMatch(each -> SpringTransactions.followsTransaction(each.name()));
+                || withCallbacks.anyMatch(each -> SpringTransactions.followsTransaction(each.name()));
     }
 
     /** Returns how to settle an asynchronous method, or a task in another method, whoever starts it. */
@@ -84,8 +80,7 @@ record HandOffAdvice(CallGraph graph) {
         }
         String condition = "If a job triggers " + PathMessages.name(member) + ", ";
         String reason = " An exemption or a second lease would let a stale job write.";
-        if (accompaniesCalls(member)
-                || (FrameworkCalls.of(graph).isListener(member) && isBelowJob(Stream.of(member)))) {
+        if (isTriggered(member) || (FrameworkCalls.of(graph).isListener(member) && isBelowJob(Stream.of(member)))) {
             return Optional.of(condition + "move this write into that job." + reason);
         }
         // A framework may run any bean that is a Runnable, so carrying that bean would leave the finding.
@@ -104,20 +99,19 @@ record HandOffAdvice(CallGraph graph) {
                 + "." + jobs.changeResult(async) + jobs.consequence(async) + (jobs.takesData(async) ? READ_AGAIN : "");
     }
 
-    /** Whether other code sets a method off without an edge in the call graph. */
-    private boolean accompaniesCalls(Member member) {
+    /** Whether a framework runs a method as a side effect of other code, without an edge in the call graph. */
+    private boolean isTriggered(Member member) {
         if (Trees.hasAnnotation(member.in().type().annotations(), "Aspect")
                 || graph.methodAnnotations(member)
                         .anyMatch(each -> ManagedEntities.isWriteCallback(each) || each.equals("Subscribe"))) {
             return true;
         }
+        Stream<String> fallbacks = member.in()
+                .methods()
+                .flatMap(each -> graph.annotations(each).stream())
+                .flatMap(each -> graph.module().strings(each, BackgroundWork.FALLBACK, member.in()).stream());
         boolean isFallback = graph.methodAnnotations(member).anyMatch(BackgroundWork::isFallback)
-                || member.in()
-                        .methods()
-                        .flatMap(each -> graph.annotations(each).stream())
-                        .anyMatch(each -> graph.module()
-                                .strings(each, "fallbackMethod", member.in())
-                                .contains(member.method().name()));
+                || fallbacks.anyMatch(member.method().name()::equals);
         return isFallback && isBelowJob(member.in().methods());
     }
 

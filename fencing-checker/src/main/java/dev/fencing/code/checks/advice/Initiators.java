@@ -55,7 +55,7 @@ public final class Initiators {
     }
 
     /** Whether every chain of callers leads to a request, or to a non-job writer of the table. */
-    boolean areNoJobs(Member start, TableName table) {
+    boolean areRequestsOrWriters(Member start, TableName table) {
         Roles roles = new Roles(graph.module());
         Worklist<Member> pending = Worklist.of(List.of(start));
         for (Member member : pending) {

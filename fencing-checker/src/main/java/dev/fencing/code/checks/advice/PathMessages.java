@@ -49,7 +49,7 @@ public record PathMessages(CallGraph graph) {
                 + (entryPoints > 1 ? " " + entryPoints + " entry points lead here." : "");
     }
 
-    /** Returns a sentence after a space if all paths begin in unused code, for which no annotation is the right fix. */
+    /** Returns a further sentence if all paths begin in unused code, which needs deleting and no annotation. */
     public String ifUnused(List<ReportedPath> routes) {
         List<Member> first =
                 routes.stream().map(each -> each.first().member()).distinct().toList();
@@ -83,7 +83,8 @@ public record PathMessages(CallGraph graph) {
     /** Returns the kind of a path's entry point as the report shows it. */
     public static String kind(ReportedPath route) {
         // An aspect is judged like a request, but it runs for whoever calls the advised method.
-        boolean isAspect = Trees.hasAnnotation(route.first().member().in().type().annotations(), "Aspect");
+        boolean isAspect =
+                Trees.hasAnnotation(route.first().member().in().type().annotations(), "Aspect");
         return route.start() == Start.REQUEST && isAspect ? "aspect" : kind(route.start());
     }
 

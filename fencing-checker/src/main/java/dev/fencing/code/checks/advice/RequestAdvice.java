@@ -34,16 +34,16 @@ public record RequestAdvice(CallGraph graph, Declarations declarations) {
             return Optional.empty();
         }
         Initiators initiators = Initiators.of(graph);
-        boolean areRequests = initiators.areOnly(Initiators.Kind.REQUEST, member);
-        if (!areRequests
-                && (finding.rule() != Rule.UnfencedWrite
-                        || JobCode.isNonJobWriter(member)
-                        || !initiators.areNoJobs(member, tables.get(0).name()))) {
+        String callers;
+        if (initiators.areOnly(Initiators.Kind.REQUEST, member)) {
+            callers = Initiators.ONLY_REQUESTS;
+        } else if (finding.rule() == Rule.UnfencedWrite
+                && !JobCode.isNonJobWriter(member)
+                && initiators.areRequestsOrWriters(member, tables.get(0).name())) {
+            callers = "Only non-job writers reach this code, and they have no claim. ";
+        } else {
             return Optional.empty();
         }
-        String callers = areRequests
-                ? Initiators.ONLY_REQUESTS
-                : "Only non-job writers reach this code, and they have no claim. ";
         return Optional.of(finding.saying(finding.message(), callers + advice(finding, member, tables)));
     }
 

@@ -3,6 +3,7 @@ package dev.fencing.code.checks.jobs;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.HandOffAdvice;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.commit.spring.SpringModel;
 import dev.fencing.code.execution.DeclaredTransactions;
@@ -11,7 +12,6 @@ import dev.fencing.code.execution.JobStarts;
 import dev.fencing.code.execution.JobStarts.Start;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Problem;
@@ -30,10 +30,9 @@ record AfterCommitCheck(CallGraph graph, JobStarts starts, SpringModel spring) {
     /** Checks a job that is itself the listener. */
     Optional<Problem> check(JobSettings job) {
         Member member = job.member();
-        return FrameworkCalls.of(graph).runsAfterTransaction(member)
-                        && spring.afterCommit().covers(member, member.method().span())
-                ? Optional.of(problem(job.span(), new Start(member, Optional.empty())))
-                : Optional.empty();
+        boolean isAfterCommit = FrameworkCalls.of(graph).runsAfterTransaction(member)
+                && spring.afterCommit().covers(member, member.method().span());
+        return isAfterCommit ? Optional.of(problem(job.span(), new Start(member, Optional.empty()))) : Optional.empty();
     }
 
     /** Checks a call in a listener or a callback. Their callees get no finding, because they may have other callers. */
@@ -64,16 +63,11 @@ record AfterCommitCheck(CallGraph graph, JobStarts starts, SpringModel spring) {
 
     String fix(Start start) {
         if (start.call().isPresent()) {
-            return "Start the job in a method of another bean with @Transactional(propagation = Propagation.NOT_SUPPORTED).";
+            return "Start the job in a method of another bean with " + HandOffAdvice.suspending(false) + ".";
         }
-        // Both suspend the finished transaction. The job keeps the transactions that it has now.
         Member job = start.member();
-        boolean hasTransaction = !new FencedJobMethods(graph).keepsTransactions(job)
-                || new DeclaredTransactions(graph)
-                        .of(job)
-                        .filter(TransactionalAnnotation::opens)
-                        .isPresent();
-        return "Give " + PathMessages.name(job) + " @Transactional(propagation = Propagation."
-                + (hasTransaction ? "REQUIRES_NEW" : "NOT_SUPPORTED") + ").";
+        boolean hasTransaction =
+                !new FencedJobMethods(graph).keepsTransactions(job) || new DeclaredTransactions(graph).opens(job);
+        return "Give " + PathMessages.name(job) + " " + HandOffAdvice.suspending(hasTransaction) + ".";
     }
 }

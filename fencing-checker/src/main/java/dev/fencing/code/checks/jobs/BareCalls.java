@@ -15,7 +15,6 @@ import dev.fencing.code.library.Match;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
@@ -26,10 +25,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the calls that run one job on {@linkplain BareObjects an object without its proxy}. An object that merely
- * escapes has none.
+ * Finds the calls that run one job on {@linkplain BareObjects an object without its proxy}. An object that is passed on
+ * but never run is harmless.
  */
-final class BareCalls {
+record BareCalls(CallGraph graph, Member job) {
 
     /**
      * A call that runs the job on the object from {@code origin}.
@@ -38,22 +37,7 @@ final class BareCalls {
      */
     record Found(Member job, Mention origin, Mention call, boolean isCertain) {}
 
-    private final CallGraph graph;
-    private final ProgramIndex module;
-    private final BareObjects objects;
-    private final Member job;
-
-    BareCalls(CallGraph graph, Member job) {
-        this.graph = graph;
-        this.module = graph.module();
-        this.objects = BareObjects.of(graph);
-        this.job = job;
-    }
-
-    /**
-     * Returns the origin of a bare object that a call names itself, as in {@code this.run()} or {@code execute(new
-     * Job())}.
-     */
+    /** Returns the origin of a bare object in the call itself: {@code this.run()}, or {@code execute(new Job())}. */
     Optional<Expression> direct(TypedBody body, Expression.Call call) {
         ProxyTracer proxies = ProxyTracer.of(graph);
         Expression receiver = body.receiver(call);
@@ -62,9 +46,9 @@ final class BareCalls {
         }
         for (Expression operand :
                 Stream.concat(Stream.of(receiver), call.arguments().stream()).toList()) {
-            Optional<Expression> origin = hasJobsType(new Mention(body.member(), operand))
-                    ? proxies.withoutProxy(body.member(), operand)
-                    : Optional.empty();
+            boolean mayBeJob =
+                    graph.module().isSubtype(job.className(), body.type(operand).name());
+            Optional<Expression> origin = mayBeJob ? proxies.withoutProxy(body.member(), operand) : Optional.empty();
             if (origin.isPresent() && isRun(new Mention(body.member(), operand))) {
                 return origin;
             }
@@ -74,6 +58,7 @@ final class BareCalls {
 
     /** Returns the calls to which a registry, a field or a helper brings a bare object. */
     List<Found> carried() {
+        BareObjects objects = BareObjects.of(graph);
         List<Found> found = new ArrayList<>();
         objects.origins(job.className())
                 .filter(origin -> !isInTest(origin))
@@ -88,9 +73,10 @@ final class BareCalls {
         return origin.member().in().file().path().matches("(.*/)?src/test/(java|kotlin)/.*");
     }
 
-    private void follow(Mention origin, boolean isOfJob, List<Found> found) {
-        Optional<List<CallOperand>> calls = objects.calls(origin, job.className());
+    private void follow(Mention origin, boolean hasJobsClass, List<Found> found) {
+        Optional<List<CallOperand>> calls = BareObjects.of(graph).calls(origin, job.className());
         if (calls.isEmpty()) {
+            // The search has run out of steps.
             found.add(new Found(job, origin, origin, false));
             return;
         } else if (calls.get().stream().anyMatch(this::isHandedOverDirectly)) {
@@ -102,9 +88,9 @@ final class BareCalls {
             boolean isOnThis = each.isReceiver()
                     && Trees.isItself(graph.body(each.member()).receiver(each.call()));
             // Two guesses would blame each job for any use of reflection.
-            if ((runs == Match.ALWAYS || (runs == Match.MAYBE && isOfJob)) && !isOnThis) {
+            if ((runs == Match.ALWAYS || (runs == Match.MAYBE && hasJobsClass)) && !isOnThis) {
                 found.add(new Found(
-                        job, origin, new Mention(each.member(), each.call()), isOfJob && runs == Match.ALWAYS));
+                        job, origin, new Mention(each.member(), each.call()), hasJobsClass && runs == Match.ALWAYS));
             }
         }
     }
@@ -117,7 +103,8 @@ final class BareCalls {
     }
 
     private boolean isRun(Mention object) {
-        return objects.calls(object, job.className())
+        return BareObjects.of(graph)
+                .calls(object, job.className())
                 .map(calls -> calls.stream().anyMatch(each -> runsJob(each) != Match.NEVER))
                 .orElse(true);
     }
@@ -142,11 +129,11 @@ final class BareCalls {
     private boolean mayRunInLibrary(TypedBody body, Expression.Call call, int position) {
         String owner = body.owner(call);
         boolean isGenerated = body.field(call).isPresent()
-                || (module.type(owner).isPresent() && call.name().equals(BodySyntax.CONSTRUCTOR));
+                || (graph.module().type(owner).isPresent() && call.name().equals(BodySyntax.CONSTRUCTOR));
         if (!body.targets(call).isEmpty()
                 || isGenerated
                 || body.operands(call, position, false).stream()
-                        .allMatch(each -> objects.isOnlyDescribed(body, each))) {
+                        .allMatch(each -> BareObjects.of(graph).isOnlyDescribed(body, each))) {
             return false;
         } else if (findsByReflection(body, call)) {
             return true;
@@ -166,27 +153,19 @@ final class BareCalls {
     /** The library is given a method's name, or the job has one of its annotations, as with an event bus. */
     private boolean findsByReflection(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
-
         return Frameworks.invokesByReflection(owner, call.name())
                 || job.method().annotations().stream()
                         .anyMatch(each -> owner.contains(".")
-                                && Names.parent(module.qualified(each.type(), job.in()))
+                                && Names.parent(graph.module().qualified(each.type(), job.in()))
                                         .equals(Names.parent(owner)));
     }
 
     private boolean isTask() {
+        String name = job.method().name();
         return job.method().parameters().isEmpty()
-                && module.hasSupertype(
-                        job.className(),
-                        type -> BackgroundWork.isTask(
-                                        Names.simple(type), job.method().name())
-                                || BackgroundWork.isJobMethod(
-                                        Names.simple(type), job.method().name()));
-    }
-
-    private boolean hasJobsType(Mention value) {
-        return module.isSubtype(
-                job.className(), graph.body(value.member()).type(value.at()).name());
+                && graph.module().withSupertypes(job.className()).stream()
+                        .map(Names::simple)
+                        .anyMatch(type -> BackgroundWork.isTask(type, name) || BackgroundWork.isJobMethod(type, name));
     }
 
     private boolean isCastToJobsType(Mention value) {
@@ -194,6 +173,6 @@ final class BareCalls {
     }
 
     private boolean isSupertype(String type) {
-        return !type.equals(Names.OBJECT) && module.isSubtype(job.className(), type);
+        return !type.equals(Names.OBJECT) && graph.module().isSubtype(job.className(), type);
     }
 }

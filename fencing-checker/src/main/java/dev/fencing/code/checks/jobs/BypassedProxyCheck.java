@@ -11,7 +11,6 @@ import dev.fencing.code.execution.JobStarts;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -124,31 +123,29 @@ final class BypassedProxyCheck {
     }
 
     private void checkQuartz(Member job, Annotation annotation, FileFindings findings) {
-        new QuartzFactories(graph, job)
-                .withoutProxy()
-                .ifPresent(found -> report(
-                        job,
-                        annotation.span(),
-                        found.isCertain() ? paths.tables(job) : Set.of(),
-                        "The Quartz scheduler of " + PathMessages.name(found.setUp())
-                                + " creates its jobs without a proxy. There, this @FencedJob runs without its lease",
-                        "Give the SchedulerFactoryBean Spring's own factory, with setJobFactory(new SpringBeanJobFactory()). Or move the @FencedJob to another bean, and call it from here.",
-                        findings));
+        new QuartzFactories(graph, job).withoutProxy().ifPresent(found -> {
+            String message = "The Quartz scheduler of " + PathMessages.name(found.setUp())
+                    + " creates its jobs without a proxy. There, this @FencedJob runs without its lease";
+            String fix =
+                    "Give the SchedulerFactoryBean Spring's own factory, with setJobFactory(new SpringBeanJobFactory())."
+                            + " Or move the @FencedJob to another bean, and call it from here.";
+            report(job, annotation.span(), found.isCertain() ? paths.tables(job) : Set.of(), message, fix, findings);
+        });
     }
 
     /** A base class in a module that is not checked gets no finding, so the job that it calls on itself does. */
     private void checkBaseClasses(Member job, Annotation annotation, FileFindings findings) {
-        graph.callers(job).stream()
-                .filter(site -> !orm.scopes().isChecked(site.caller())
-                        && Trees.isItself(graph.body(site.caller()).receiver(site.call()))
-                        && !orm.scopes().isFenced(site.caller(), site.call()))
-                .findFirst()
-                .ifPresent(site -> {
-                    String message = PathMessages.name(site.caller()) + " bypasses the proxy of this @FencedJob, which"
-                            + " then runs without its lease";
-                    String fix = "Move the job to another bean, and call it from here.";
-                    report(job, annotation.span(), paths.tables(job), message, fix, findings);
-                });
+        for (CallGraph.Site site : graph.callers(job)) {
+            if (!orm.scopes().isChecked(site.caller())
+                    && Trees.isItself(graph.body(site.caller()).receiver(site.call()))
+                    && !orm.scopes().isFenced(site.caller(), site.call())) {
+                String message = PathMessages.name(site.caller())
+                        + " bypasses the proxy of this @FencedJob, which then runs without its lease";
+                String fix = "Move the job to another bean, and call it from here.";
+                report(job, annotation.span(), paths.tables(job), message, fix, findings);
+                return;
+            }
+        }
     }
 
     /** A job may call the method that it overrides, or itself. It already has the lease. */
@@ -175,17 +172,6 @@ final class BypassedProxyCheck {
 
     private static void report(
             Member member, Span at, Set<FencedTable> tables, String message, String fix, FileFindings findings) {
-        tables.stream()
-                .min(Comparator.comparing(table -> table.name().toString()))
-                .ifPresentOrElse(
-                        table -> findings.add(
-                                member,
-                                Rule.UnfencedWrite,
-                                at,
-                                table.name(),
-                                message + " and may write the fenced table " + table.name() + ".",
-                                fix),
-                        () -> findings.put(new Problem(Rule.UnproxiedJob, at, message + ".", fix)
-                                .in(member.in().file())));
+        new JobProblem(member, Rule.UnproxiedJob, at, message, fix).report(tables, " and may write", findings);
     }
 }

@@ -1,7 +1,6 @@
 package dev.fencing.code.checks.jobs;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.entity.AlwaysDirty;
@@ -24,6 +23,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.write.Write;
@@ -31,7 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -46,8 +46,6 @@ import java.util.stream.Stream;
  */
 record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, Entity entity, FencedTable table) {
 
-    private static final String ANY = "*";
-
     /** Whether Hibernate writes no column of the entity but those that the sources change. */
     boolean writesOnlyChanges() {
         return FencedEntities.updatesDynamically(entity)
@@ -58,76 +56,72 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, Entity entity, Fenc
 
     /** Returns the first writer or request that may write the column of a change, which one of the jobs makes. */
     Optional<Member> writer(Change change, List<Member> jobs, List<Member> requests) {
-        String column = column(change);
-        boolean writesAll = column.equals(ANY)
+        Optional<String> column = column(change);
+        boolean writesAll = column.isEmpty()
                 || Budget.separately(() -> mergesCopy(reached(jobs))).orElse(true);
-        Stream<Member> declared = orm.graph()
-                .inFilesWith("NonJobWriter")
-                .filter(member -> new Roles(orm.graph().module())
-                        .nonJobTables(member).keySet().stream()
-                                .anyMatch(
-                                        name -> name.name().equals(table.name().name())));
-        return Stream.concat(declared, requests.stream())
-                .filter(member -> {
-                    Set<String> columns =
-                            Budget.separately(() -> columns(member)).orElse(Set.of(ANY));
-                    return writesAll ? !columns.isEmpty() : columns.contains(column) || columns.contains(ANY);
-                })
+        Predicate<String> isUndone = name -> writesAll || column.equals(Optional.of(name));
+        return Stream.concat(orm.graph().inFilesWith("NonJobWriter").filter(this::isWriter), requests.stream())
+                .filter(member ->
+                        Budget.separately(() -> mayWrite(member, isUndone)).orElse(true))
                 .findFirst();
     }
 
-    private List<TypedBody> reached(List<Member> from) {
-        return Worklist.closure(
-                        from, each -> Links.of(orm.graph()).from(each).stream().map(Links.Link::callee))
-                .stream()
-                .map(orm.graph()::body)
-                .toList();
+    private boolean isWriter(Member member) {
+        Set<TableName> tables =
+                new Roles(orm.graph().module()).nonJobTables(member).keySet();
+        return tables.stream().anyMatch(each -> each.name().equals(table.name().name()));
     }
 
-    private Set<String> columns(Member writer) {
+    private List<TypedBody> reached(List<Member> from) {
+        return Links.of(orm.graph()).below(from).stream().map(orm.graph()::body).toList();
+    }
+
+    private boolean mayWrite(Member writer, Predicate<String> columns) {
         List<TypedBody> code = reached(List.of(writer));
         return mergesCopy(code)
-                ? Set.of(ANY)
-                : code.stream().flatMap(this::columns).collect(Collectors.toSet());
+                || code.stream()
+                        .anyMatch(body -> mayChange(body, columns)
+                                || body.syntax().calls().stream().anyMatch(call -> mayAssign(body, call, columns)));
     }
 
-    private Stream<String> columns(TypedBody body) {
-        Stream<String> changed = orm.changes().in(body.member()).stream()
+    /** Whether some code may change one of the columns in a managed entity. */
+    private boolean mayChange(TypedBody body, Predicate<String> columns) {
+        return orm.changes().in(body.member()).stream()
                 .filter(site -> site.origin().source() != Change.Source.SAVED
                         && orm.changes().affected(site.origin().change()).stream()
                                 .anyMatch(each -> !Collections.disjoint(each.rows(), entity.rows()))
                         && !orm.changes().isLeftToCallers(body.member(), site))
-                .map(site -> column(site.origin().change()));
-        return Stream.concat(changed, body.syntax().calls().stream().flatMap(call -> columns(body, call)));
+                .anyMatch(site ->
+                        column(site.origin().change()).map(columns::test).orElse(true));
     }
 
-    /** Returns the columns that a call assigns in SQL. */
-    private Stream<String> columns(TypedBody body, Expression.Call call) {
+    /** Whether a call may assign one of the columns in SQL. */
+    private boolean mayAssign(TypedBody body, Expression.Call call, Predicate<String> columns) {
         if (SavingCalls.saves(body, call)) {
-            return ManagedEntities.deletes(call.name()) ? Stream.of(ANY) : Stream.empty();
+            // A save writes only what has changed, but a delete concerns all columns.
+            return ManagedEntities.deletes(call.name());
         }
         List<Member> targets = body.targets(call);
         boolean isStatement = targets.isEmpty()
                 ? body.operations(call).stream().anyMatch(Operation::isSink)
                 : body.targetsWithBody(call).isEmpty();
         if (!isStatement) {
-            return Stream.empty();
+            return false;
         }
         Callee sender = orm.graph().module().methods().callee(targets.isEmpty() ? body.member() : targets.get(0));
         if (writes.uses(sender)
                 .anyMatch(
                         use -> use.isRun() && Expansion.of(use.text()).stream().anyMatch(Alternative::isUnknown))) {
-            return Stream.of(ANY);
+            return true;
         }
         List<MethodWrites.Found> found = writes.in(sender).toList();
         if (found.isEmpty()) {
-            return QueryResults.isQuery(call.name()) ? Stream.empty() : Stream.of(ANY);
+            return !QueryResults.isQuery(call.name());
         }
         return found.stream()
                 .filter(each -> each.mayWrite(table.name()))
-                .flatMap(each -> each.write() instanceof Write.Update update && Placeholders.hasNoGap(update)
-                        ? writes.assigned(each, table.name())
-                        : Stream.of(ANY));
+                .anyMatch(each -> !(each.write() instanceof Write.Update update && Placeholders.hasNoGap(update))
+                        || writes.assigned(each, table.name()).anyMatch(columns));
     }
 
     private boolean mergesCopy(List<TypedBody> code) {
@@ -146,12 +140,11 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, Entity entity, Fenc
         return false;
     }
 
-    /** The columns of an embedded object can be renamed by its owner, so they count as unknown. */
-    private String column(Change change) {
+    /** Returns the column of a change, if it is known. The owner of an embedded object may rename its columns. */
+    private Optional<String> column(Change change) {
         return change.attribute()
                 .filter(each -> !orm.entities().isEmbeddable(each.owner())
                         && !orm.entities().isEmbeddable(each.target()))
-                .map(each -> each.column(orm.graph().module()))
-                .orElse(ANY);
+                .map(each -> each.column(orm.graph().module()));
     }
 }

@@ -28,6 +28,7 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,13 +79,14 @@ record CurrentJobCheck(CallGraph graph) {
                                 .isPresent());
     }
 
+    /** Returns a start without a job that leads to some code, and prefers one that always does. */
     private Optional<Step> startWithoutJob(Step reader) {
-        Optional<Step> possible = Optional.empty();
+        List<Step> possible = new ArrayList<>();
         Worklist<Step> pending = Worklist.of(List.of(reader));
         for (Step step : pending) {
             Member member = step.member();
             Start start = EntryPoints.of(graph).of(member).orElse(Start.UNKNOWN);
-            if (start == Start.UNPROXIED || member.isCompiled() || providesForNoJob(graph.body(member))) {
+            if (start == Start.UNPROXIED || member.isCompiled() || copesWithoutJob(graph.body(member))) {
                 continue;
             }
             if (start == Start.SCHEDULED
@@ -94,37 +96,42 @@ record CurrentJobCheck(CallGraph graph) {
                 if (step.isCertain()) {
                     return Optional.of(step);
                 }
-                possible = possible.or(() -> Optional.of(step));
+                possible.add(step);
                 continue;
             }
             for (Links.Link link : Links.of(graph).to(member)) {
-                TypedBody caller = graph.body(link.caller());
-                // A job has its lease unless the call bypasses its proxy.
-                boolean takesLease = start == Start.JOB
-                        && ProxyTracer.of(graph)
-                                .withoutProxy(link.caller(), caller.receiver(link.call()))
-                                .isEmpty();
                 if (link.certain() && leavesJob(link)) {
                     // Without @EnableAsync, which may be in another module, the method stays on its caller's thread.
                     if (step.isCertain() && enablesAsync()) {
                         return Optional.of(step);
                     }
-                    possible = possible.or(() -> Optional.of(new Step(member, "", false, false)));
+                    possible.add(new Step(member, "", false, false));
                 }
-                if (link.certain() && !takesLease && runsAsItsCaller(caller, link.call(), link.places())) {
-                    new Receivers(graph)
-                            .narrow(link, step.receiver())
-                            .ifPresent(receiver -> pending.add(new Step(
-                                    link.caller(),
-                                    receiver,
-                                    step.isCertain()
-                                            && !step.isConditional()
-                                            && (!receiver.isEmpty() || hasOneTarget(link, step.receiver())),
-                                    isConditional(caller, link.call()))));
+                // A job has its lease unless the call bypasses its proxy.
+                if (link.certain() && (start != Start.JOB || bypassesProxy(link))) {
+                    inCaller(step, link).ifPresent(pending::add);
                 }
             }
         }
-        return possible;
+        return possible.stream().findFirst();
+    }
+
+    private Optional<Step> inCaller(Step step, Links.Link link) {
+        TypedBody caller = graph.body(link.caller());
+        if (!runsAsItsCaller(caller, link.call(), link.places())) {
+            return Optional.empty();
+        }
+        return new Receivers(graph).narrow(link, step.receiver()).map(receiver -> {
+            boolean isCertain = step.isCertain()
+                    && !step.isConditional()
+                    && (!receiver.isEmpty() || hasOneTarget(link, step.receiver()));
+            return new Step(link.caller(), receiver, isCertain, isConditional(caller, link.call()));
+        });
+    }
+
+    private boolean bypassesProxy(Links.Link link) {
+        Expression receiver = graph.body(link.caller()).receiver(link.call());
+        return ProxyTracer.of(graph).withoutProxy(link.caller(), receiver).isPresent();
     }
 
     /** Whether a call goes to another thread, to which nothing carries the job. */
@@ -134,11 +141,8 @@ record CurrentJobCheck(CallGraph graph) {
                 && !Placements.of(graph).inheritsAsync(caller, link.call(), link.callee())) {
             return false;
         }
-        boolean bypassesProxy = caller.targets(link.call()).contains(link.callee())
-                && ProxyTracer.of(graph)
-                        .withoutProxy(link.caller(), caller.receiver(link.call()))
-                        .isPresent();
-        return !bypassesProxy && graph.inFilesWith("CurrentJob").noneMatch(this::decoratesExecutor);
+        boolean staysOnThread = caller.targets(link.call()).contains(link.callee()) && bypassesProxy(link);
+        return !staysOnThread && graph.inFilesWith("CurrentJob").noneMatch(this::decoratesExecutor);
     }
 
     /** An executor may carry the job to all of its tasks, as after {@code setTaskDecorator(CurrentJob::carry)}. */
@@ -206,7 +210,7 @@ record CurrentJobCheck(CallGraph graph) {
     }
 
     /** Whether code tests for a job, handles the lack of one, or enters one without a callback. */
-    private boolean providesForNoJob(TypedBody body) {
+    private boolean copesWithoutJob(TypedBody body) {
         return body.syntax().calls().stream()
                         .anyMatch(call -> testsForJob(body, call)
                                 || (FencingRuntime.presentsEpoch(body.owner(call), call.name())

@@ -175,27 +175,21 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
                 .filter(in -> !in.file().text().isEmpty())
                 .flatMap(Known::methods)
                 .toList();
-        Optional<Known> closed = finalClass();
+        Known finalClass = finalClass().orElse(null);
+        DeclaredTransactions transactions = new DeclaredTransactions(graph);
         // A transactional bean may have the proxy of its interface.
-        if (closed.isPresent()
-                && members.stream()
-                        .allMatch(each ->
-                                new DeclaredTransactions(graph).written(each).isEmpty())) {
-            String name = closed.get().type().name();
-            return Optional.of(new Refusal(
-                    "its proxy cannot extend the final class " + name,
-                    "Make " + name
-                            + (closed.get().file().isKotlin()
-                                    ? " an open class."
-                                    : " an ordinary class that is not final."),
-                    false));
+        if (finalClass != null
+                && members.stream().allMatch(each -> transactions.written(each).isEmpty())) {
+            String name = finalClass.type().name();
+            String kind = finalClass.file().isKotlin() ? " an open class." : " an ordinary class that is not final.";
+            return Optional.of(
+                    new Refusal("its proxy cannot extend the final class " + name, "Make " + name + kind, false));
         }
         return members.stream()
                 .filter(each -> !CallGraph.isGenerated(each) && isFinalInstanceMethod(each))
                 .findFirst()
-                .filter(any -> members.stream()
-                        .allMatch(
-                                each -> new DeclaredTransactions(graph).of(each).isEmpty()))
+                .filter(any ->
+                        members.stream().allMatch(each -> transactions.of(each).isEmpty()))
                 .map(member -> new Refusal(
                         "its proxy cannot override the final method " + PathMessages.name(member),
                         "Remove final, or move the job to another bean.",

@@ -21,35 +21,32 @@ record JobNameCheck(CallGraph graph) {
 
     Optional<Problem> check(JobSettings job) {
         NameParts parts = new NameParts(graph);
+        Member member = job.member();
         Matcher part = PART.matcher(job.text("value").orElse(""));
         while (part.find()) {
-            Optional<String> missing = parameter(job.member(), part.group(1))
-                    .flatMap(parameter -> parts.missingProperty(job.member(), parameter, part.group(2)));
+            Optional<Parameter> parameter = parameter(member, part.group(1));
+            String properties = part.group(2);
+            String key = "a public property that selects the written rows";
+            Optional<String> missing = parameter.flatMap(each -> parts.missingProperty(member, each, properties));
             if (missing.isPresent()) {
-                return Optional.of(new Problem(
-                        Rule.LostWork,
-                        job.span(),
-                        "Each call of " + PathMessages.name(job.member()) + " throws, because its name reads "
-                                + missing.get() + ", which does not exist.",
-                        "Replace " + part.group() + " with a public property that selects the written rows."));
+                return problem(job, "its name reads " + missing.get() + ", which does not exist", part.group(), key);
             }
-            Optional<String> type = parameter(job.member(), part.group(1))
-                    .flatMap(parameter -> parts.typeOf(job.member(), parameter, part.group(2)))
-                    .filter(parts::isRefused);
-            if (type.isPresent()) {
+            Optional<String> type = parameter.flatMap(each -> parts.typeOf(member, each, properties));
+            if (type.isPresent() && parts.isRefused(type.get())) {
                 String id = parts.idOf(type.get())
-                        .map(path -> "#{#" + part.group(1) + part.group(2) + path + "}")
-                        .orElse("a public property that selects the written rows");
-                return Optional.of(new Problem(
-                        Rule.LostWork,
-                        job.span(),
-                        "Each call of " + PathMessages.name(job.member())
-                                + " throws, because a job's name cannot contain a whole " + Names.simple(type.get())
-                                + ".",
-                        "Replace " + part.group() + " with " + id + "."));
+                        .map(path -> "#{#" + part.group(1) + properties + path + "}")
+                        .orElse(key);
+                return problem(
+                        job, "a job's name cannot contain a whole " + Names.simple(type.get()), part.group(), id);
             }
         }
         return Optional.empty();
+    }
+
+    private static Optional<Problem> problem(JobSettings job, String reason, String part, String replacement) {
+        String message = "Each call of " + PathMessages.name(job.member()) + " throws, because " + reason + ".";
+        String fix = "Replace " + part + " with " + replacement + ".";
+        return Optional.of(new Problem(Rule.LostWork, job.span(), message, fix));
     }
 
     private static Optional<Parameter> parameter(Member member, String variable) {

@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.jobs;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
@@ -31,10 +30,10 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -92,9 +91,7 @@ public final class JobStartCheck {
             new ProxyMemberCheck(graph).check(file, findings);
         }
         for (Member member : isNeeded ? graph.members(file) : List.<Member>of()) {
-            jobs.annotation(member)
-                    .filter(any -> !jobs.canBeProxied(member))
-                    .ifPresent(annotation -> checkUnproxied(member, annotation, findings));
+            jobs.annotation(member).ifPresent(annotation -> checkProxy(member, annotation, findings));
             proxies.check(member, findings);
             JobSettings.of(graph, member).ifPresent(job -> checkDeclaration(job, findings));
 
@@ -123,68 +120,37 @@ public final class JobStartCheck {
                 .forEach(problem -> findings.put(problem.in(member.in().file())));
         new InvalidJobCheck(graph, job).refusal().ifPresent(refusal -> {
             String message = "The @FencedJob " + PathMessages.name(member)
-                    + " stops the application at startup, because " + refusal.reason() + ".";
-            firstTable(member)
-                    .filter(any -> refusal.isCertain())
-                    .ifPresentOrElse(
-                            table -> findings.add(
-                                    member,
-                                    Rule.UnfencedWrite,
-                                    job.span(),
-                                    table,
-                                    message + " It is therefore no valid job, but writes the fenced table " + table
-                                            + ".",
-                                    refusal.fix()),
-                            () -> findings.put(new Problem(Rule.InvalidJob, job.span(), message, refusal.fix())
-                                    .in(member.in().file())));
+                    + " stops the application at startup, because " + refusal.reason();
+            Set<FencedTable> tables = paths.tables(member).isEmpty() ? withPredicate(member) : paths.tables(member);
+            new JobProblem(member, Rule.InvalidJob, job.span(), message, refusal.fix())
+                    .report(
+                            refusal.isCertain() ? tables : Set.of(),
+                            ". It is therefore no valid job, but writes",
+                            findings);
         });
     }
 
-    private Optional<TableName> firstTable(Member job) {
-        return paths.tables(job).stream()
-                .map(FencedTable::name)
-                .min(Comparator.comparing(TableName::toString))
-                .or(() -> firstWithPredicate(job));
-    }
-
     /** A write with the epoch predicate has no paths, because it is fenced whoever runs it. */
-    private Optional<TableName> firstWithPredicate(Member job) {
-        return Worklist.closure(
-                        List.of(job),
-                        member -> Links.of(graph).from(member).stream().map(Links.Link::callee))
-                .stream()
+    private Set<FencedTable> withPredicate(Member job) {
+        return Links.of(graph).below(List.of(job)).stream()
                 .flatMap(member -> new Roles(graph.module()).fencedWrite(member).stream())
                 .flatMap(named -> orm.declarations().fenced().stream()
                         .filter(table -> named.isEmpty() || named.stream().anyMatch(table.name()::matches)))
                 .filter(FencedTable::hasEpochColumn)
-                .map(FencedTable::name)
-                .min(Comparator.comparing(TableName::toString));
+                .collect(Collectors.toSet());
     }
 
-    /** The paths report its other writes. Without Spring, the annotation does nothing, and the application starts. */
-    private void checkUnproxied(Member job, Annotation annotation, FileFindings findings) {
-        Problem problem = unproxied(job, annotation);
-        Optional<TableName> table =
-                SpringPresence.of(graph).isAbsent(job) || !paths.tables(job).isEmpty()
-                        ? Optional.empty()
-                        : firstWithPredicate(job);
-        table.ifPresentOrElse(
-                name -> findings.add(
-                        job,
-                        Rule.UnfencedWrite,
-                        problem.at(),
-                        name,
-                        problem.message() + " It writes the fenced table " + name + ".",
-                        problem.remedy().orElseThrow()),
-                () -> findings.put(problem.in(job.in().file())));
-    }
-
-    private Problem unproxied(Member member, Annotation annotation) {
-        return new Problem(
-                Rule.UnproxiedJob,
-                annotation.span(),
-                "No proxy can intercept the @FencedJob " + PathMessages.name(member) + ", so it never takes its lease.",
-                OrmMessages.allowProxy(member, graph));
+    private void checkProxy(Member job, Annotation annotation, FileFindings findings) {
+        if (jobs.canBeProxied(job)) {
+            return;
+        }
+        // A write that has paths is reported by them. Without Spring, the annotation merely does nothing.
+        boolean isWarning =
+                SpringPresence.of(graph).isAbsent(job) || !paths.tables(job).isEmpty();
+        String message =
+                "No proxy can intercept the @FencedJob " + PathMessages.name(job) + ", so it never takes its lease";
+        new JobProblem(job, Rule.UnproxiedJob, annotation.span(), message, OrmMessages.allowProxy(job, graph))
+                .report(isWarning ? Set.of() : withPredicate(job), ". It writes", findings);
     }
 
     private Problem inTransaction(TypedBody body, Expression.Call call, Opener opener, Start start) {

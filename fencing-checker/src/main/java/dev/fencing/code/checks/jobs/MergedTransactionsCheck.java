@@ -8,11 +8,11 @@ import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.TransactionLoops;
 import dev.fencing.code.execution.TransactionLoops.Commit;
-import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.paths.PoolTracer;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -24,14 +24,10 @@ import java.util.Optional;
 record MergedTransactionsCheck(CallGraph graph, DeclaredSql sql) {
 
     Optional<Problem> check(JobSettings job) {
-        if (job.keepsTransactions()
-                || new DeclaredTransactions(graph)
-                        .of(job.member())
-                        .filter(TransactionalAnnotation::opens)
-                        .isPresent()) {
+        if (job.keepsTransactions() || new DeclaredTransactions(graph).opens(job.member())) {
             return Optional.empty();
         }
-        // Whoever writes ONE wants the single writes in one transaction.
+        // A job that says transactions = ONE is meant to merge its single writes.
         boolean countsWrites = job.omitsTransactions();
         return graph.module()
                 .shared(
@@ -55,18 +51,16 @@ record MergedTransactionsCheck(CallGraph graph, DeclaredSql sql) {
 
     /** A method such as {@code execute} may also read, so only its SQL tells. */
     private boolean runsWrite(TypedBody body, Expression.Call call) {
-        return body.operations(call).stream()
-                        .anyMatch(each -> each instanceof Operation.Runs || each instanceof Operation.Prepares)
-                && call.arguments().stream()
-                        .limit(1)
-                        .flatMap(body.syntax()::ingredients)
-                        .flatMap(each ->
-                                graph.module().strings(each, body.member().in()).stream())
-                        .anyMatch(text -> !graph.module()
-                                .sql()
-                                .parse(SqlText.of(text))
-                                .writes()
-                                .isEmpty());
+        boolean takesSql = body.operations(call).stream()
+                .anyMatch(each -> each instanceof Operation.Runs || each instanceof Operation.Prepares);
+        if (!takesSql || call.arguments().isEmpty()) {
+            return false;
+        }
+        ProgramIndex module = graph.module();
+        return body.syntax()
+                .ingredients(call.arguments().get(0))
+                .flatMap(each -> module.strings(each, body.member().in()).stream())
+                .anyMatch(text -> !module.sql().parse(SqlText.of(text)).writes().isEmpty());
     }
 
     /** Without a class path, only the first call of a builder has a known type. */

@@ -52,27 +52,24 @@ record ProxyMemberCheck(CallGraph graph) {
         String cause = ", because @" + annotation + " gives " + bean.type().name() + " a proxy.";
         for (Known in : sources(bean)) {
             // An inherited member works in other subclasses, so the finding belongs to the bean.
-            Optional<Span> heir =
-                    in.isSame(bean) ? Optional.empty() : Optional.of(bean.type().span());
+            boolean isInherited = !in.isSame(bean);
             for (Member method : in.methods().toList()) {
+                Span at = isInherited ? bean.type().span() : method.method().span();
                 String name = PathMessages.name(method);
-                failure(method)
-                        .ifPresent(failure -> findings.put(new Problem(
-                                        Rule.UnproxiedJob,
-                                        heir.orElse(method.method().span()),
-                                        "The private method " + name + failure + cause,
-                                        "Remove private from " + name + ".")
-                                .in(bean.file())));
+                failure(method).ifPresent(failure -> {
+                    String message = "The private method " + name + failure + cause;
+                    String fix = "Remove private from " + name + ".";
+                    findings.put(new Problem(Rule.UnproxiedJob, at, message, fix).in(bean.file()));
+                });
             }
             for (KnownField field : in.fields().toList()) {
+                Span at = isInherited ? bean.type().span() : field.field().span();
                 String name = in.type().name() + "." + field.field().name();
-                userOfProxy(bean, field)
-                        .ifPresent(user -> findings.put(new Problem(
-                                        Rule.UnproxiedJob,
-                                        heir.orElse(field.field().span()),
-                                        user.in().type().name() + " uses an empty copy of the field " + name + cause,
-                                        "Use " + name + " only through a method, such as a getter.")
-                                .in(bean.file())));
+                userOfProxy(bean, field).ifPresent(user -> {
+                    String message = user.in().type().name() + " uses an empty copy of the field " + name + cause;
+                    String fix = "Use " + name + " only through a method, such as a getter.";
+                    findings.put(new Problem(Rule.UnproxiedJob, at, message, fix).in(bean.file()));
+                });
             }
         }
     }
@@ -93,8 +90,7 @@ record ProxyMemberCheck(CallGraph graph) {
             return Optional.empty();
         }
         // A transactional bean has a proxy anyway.
-        if (methods.stream()
-                .anyMatch(each -> new DeclaredTransactions(graph).of(each).isPresent())) {
+        if (methods.stream().map(new DeclaredTransactions(graph)::of).anyMatch(Optional::isPresent)) {
             return Optional.empty();
         }
         return Optional.of(isJob ? "FencedJob" : "NonJobWriter");
@@ -177,7 +173,7 @@ record ProxyMemberCheck(CallGraph graph) {
                 continue;
             }
             String type = graph.body(use.member()).type(access.target()).name();
-            if (graph.module().withSupertypes(bean.type().qualifiedName()).contains(type)
+            if (graph.module().isSubtype(bean.type().qualifiedName(), type)
                     && ProxyTracer.of(graph)
                             .withoutProxy(use.member(), access.target())
                             .isEmpty()) {

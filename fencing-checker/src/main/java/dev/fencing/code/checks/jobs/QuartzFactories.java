@@ -80,26 +80,30 @@ record QuartzFactories(CallGraph graph, Member job) {
                         .isPresent();
     }
 
+    /** A plain factory is one that creates its jobs without a proxy. */
     private boolean isPlain(Mention factory) {
         return origins(factory).allMatch(each -> isCreation(each) ? isPlainCreation(each) : isPlainBean(each));
     }
 
+    /** Whether some bean fits an injected factory, and each that does creates plain objects. */
     private boolean isPlainBean(Mention injected) {
         ProgramIndex module = graph.module();
         String declared = graph.body(injected.member()).type(injected.at()).name();
         Predicate<String> fits =
                 type -> module.hasSupertype(type, graph.isApplication(declared) ? declared::equals : Quartz::isFactory);
-        Stream<Boolean> components = module.allTypes()
+        List<Known> components = module.allTypes()
                 .filter(in -> !in.isAbstract()
                         && Components.of(graph).contains(in.type().qualifiedName())
                         && fits.test(in.type().qualifiedName()))
-                .map(this::isPlainClass);
-        Stream<Boolean> results = graph.inFilesWith("Bean")
+                .toList();
+        List<Mention> results = graph.inFilesWith("Bean")
                 .filter(each -> declaresBean(each) && fits.test(module.resultOf(each)))
                 .flatMap(graph::results)
                 .flatMap(this::origins)
-                .map(each -> isCreation(each) && isPlainCreation(each));
-        return Stream.concat(components, results).reduce(Boolean::logicalAnd).orElse(false);
+                .toList();
+        return !(components.isEmpty() && results.isEmpty())
+                && components.stream().allMatch(this::isPlainClass)
+                && results.stream().allMatch(each -> isCreation(each) && isPlainCreation(each));
     }
 
     private boolean isPlainCreation(Mention factory) {
@@ -138,22 +142,18 @@ record QuartzFactories(CallGraph graph, Member job) {
                         .noneMatch(call -> call.name().equals(Quartz.SET_CONTEXT));
     }
 
+    /** Whether a factory returns only objects without a proxy, and at least one. */
     private boolean arePlain(Stream<Mention> results, boolean isParentPlain) {
-        boolean isAnyPlain = false;
-        for (Mention origin : results.flatMap(this::origins).toList()) {
-            String method = Trees.methodOf(origin.at());
-            boolean isPlain = Quartz.makesJob(method)
-                    ? isParentPlain
-                    : origin.at() instanceof Expression.New || Quartz.makesPlainObject(method);
-            // A factory may look for a bean first, and create the job if there is none.
-            boolean findsNothing = Trees.isLiteral(origin.at(), "null")
-                    || (DataSources.looksUpBean(method) && !Components.of(graph).contains(job.className()));
-            if (!isPlain && !findsNothing) {
-                return false;
-            }
-            isAnyPlain |= isPlain;
-        }
-        return isAnyPlain;
+        List<Expression> origins =
+                results.flatMap(this::origins).map(Mention::at).toList();
+        Predicate<Expression> isPlain = origin -> Quartz.makesJob(Trees.methodOf(origin))
+                ? isParentPlain
+                : origin instanceof Expression.New || Quartz.makesPlainObject(Trees.methodOf(origin));
+        // A factory may look for a bean first, and create the job if there is none.
+        Predicate<Expression> findsNothing = origin -> Trees.isLiteral(origin, "null")
+                || (DataSources.looksUpBean(Trees.methodOf(origin))
+                        && !Components.of(graph).contains(job.className()));
+        return origins.stream().anyMatch(isPlain) && origins.stream().allMatch(isPlain.or(findsNothing));
     }
 
     private Stream<Mention> origins(Mention value) {
