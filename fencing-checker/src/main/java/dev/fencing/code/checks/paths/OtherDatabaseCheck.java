@@ -20,6 +20,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.Allowance;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
@@ -47,8 +48,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OtherDatabaseCheck {
 
-    /** {@code member} is the method for which the choice was made, whose allowances apply. */
+    /** The code that chooses another pool. The allowances of {@code member} apply to it. */
     private record Cause(Member member, String file, Span at, String subject, boolean isCertain) {
+        static Cause possible(Member member, Span at, String subject) {
+            return new Cause(member, member.in().file().path(), at, subject, false);
+        }
+
         Cause uncertain() {
             return new Cause(member, file, at, subject, false);
         }
@@ -57,16 +62,16 @@ public final class OtherDatabaseCheck {
     /**
      * A step on the way down from a job.
      *
-     * @param home the names of the lease's pool
+     * @param leasePool the names of the lease's pool
      * @param inTransaction whether a transaction may already have its connection, so that a new key has no effect
      */
-    private record Visit(PathStep step, Optional<Cause> cause, Set<String> home, boolean inTransaction) {
+    private record Visit(PathStep step, Optional<Cause> cause, Set<String> leasePool, boolean inTransaction) {
         Key key() {
-            return new Key(step.key(), cause, home, inTransaction);
+            return new Key(step.key(), cause, leasePool, inTransaction);
         }
     }
 
-    private record Key(PathStep.Key step, Optional<Cause> cause, Set<String> home, boolean inTransaction) {}
+    private record Key(PathStep.Key step, Optional<Cause> cause, Set<String> leasePool, boolean inTransaction) {}
 
     private record Found(Cause cause, Member job, PathStep write) {
         Rule rule() {
@@ -118,18 +123,14 @@ public final class OtherDatabaseCheck {
 
     /** The report must not count such a write as fenced. */
     private static WriteSite unfenced(WriteSite site, Found found, FileFindings findings) {
-        return findings.allowances(found.cause().member()).stream()
-                .filter(each -> each.covers(found.write().reach().table().name()))
-                .findFirst()
-                .map(each -> site.allowed(each.reason()))
-                .orElseGet(() -> new WriteSite(
-                                site.table(),
-                                site.kind(),
-                                site.path(),
-                                site.start(),
-                                WriteSite.Status.VIOLATING,
-                                found.rule().id())
-                        .passing(true));
+        for (Allowance allowance : findings.allowances(found.cause().member())) {
+            if (allowance.covers(found.write().reach().table().name())) {
+                return site.allowed(allowance.reason());
+            }
+        }
+        String rule = found.rule().id();
+        return new WriteSite(site.table(), site.kind(), site.path(), site.start(), WriteSite.Status.VIOLATING, rule)
+                .passing(true);
     }
 
     private List<Found> search() {
@@ -146,7 +147,7 @@ public final class OtherDatabaseCheck {
         for (PathStep first : jobs) {
             Member job = first.member();
             Deque<Visit> pending = new ArrayDeque<>(List.of(new Visit(
-                    first, Optional.empty(), home(job), !new FencedJobMethods(graph).keepsTransactions(job))));
+                    first, Optional.empty(), leasePool(job), !new FencedJobMethods(graph).keepsTransactions(job))));
             while (!pending.isEmpty()) {
                 Visit next = pending.pop();
                 if (!seen.add(next.key())) {
@@ -162,17 +163,12 @@ public final class OtherDatabaseCheck {
                         .or(() -> kept);
                 if (step.next() instanceof PathStep.Call call) {
                     paths.continuing(call)
-                            .forEach(each -> pending.add(new Visit(each, cause, next.home(), inTransaction)));
-                } else {
-                    cause.map(each -> isInView(each)
-                                    ? each
-                                    : new Cause(
-                                            job,
-                                            job.in().file().path(),
-                                            first.at().span(),
-                                            "This call",
-                                            false))
-                            .ifPresent(each -> all.add(new Found(each, job, step)));
+                            .forEach(each -> pending.add(new Visit(each, cause, next.leasePool(), inTransaction)));
+                } else if (cause.isPresent()) {
+                    Cause reported = isInView(cause.get())
+                            ? cause.get()
+                            : Cause.possible(job, first.at().span(), "This call");
+                    all.add(new Found(reported, job, step));
                 }
             }
         }
@@ -189,17 +185,14 @@ public final class OtherDatabaseCheck {
     }
 
     /** The annotation of the job itself takes effect before the lease is taken. */
-    private Set<String> home(Member job) {
+    private Set<String> leasePool(Member job) {
         Set<String> primary = DynamicPools.of(module).primary();
         return selection(job.className(), Optional.of(job))
                 .map(each -> Set.of(name(each)))
                 .orElse(primary.isEmpty() ? Set.of(DataSources.DYNAMIC_PRIMARY) : primary);
     }
 
-    /**
-     * The choice that is nearest to the write decides: that of the callee's proxy, then one in this member, then the
-     * callers'.
-     */
+    /** The choice nearest to the write decides: that of the callee's proxy, of this member, or of the callers. */
     private Optional<Cause> chosenAt(Visit visit, boolean inTransaction, RoutingKeys keys) {
         PathStep step = visit.step();
         TypedBody body = graph.body(step.member());
@@ -209,7 +202,7 @@ public final class OtherDatabaseCheck {
         if (step.at() instanceof Expression.Call call && !Trees.isItself(body.receiver(call))) {
             Optional<Selection> selected = selection(body.owner(call), callee);
             if (selected.isPresent()) {
-                return ofSelection(selected.get(), callee.orElse(step.member()), visit.home(), inTransaction);
+                return ofSelection(selected.get(), callee.orElse(step.member()), visit.leasePool(), inTransaction);
             }
             changes = callee.stream().flatMap(keys::byAdviceOn).toList();
         }
@@ -220,27 +213,24 @@ public final class OtherDatabaseCheck {
             return visit.cause();
         }
         return changes.stream()
-                .filter(each -> !keys.isDefault(each, visit.home()))
+                .filter(each -> !keys.isDefault(each, visit.leasePool()))
                 .map(RoutingKeys.Change::call)
-                .map(call -> new Cause(
-                        call.member(),
-                        call.member().in().file().path(),
-                        call.at().span(),
-                        "This routing key",
-                        false))
+                .map(call -> Cause.possible(call.member(), call.at().span(), "This routing key"))
                 .findFirst();
     }
 
-    private Optional<Cause> ofSelection(Selection selection, Member member, Set<String> home, boolean inTransaction) {
+    private Optional<Cause> ofSelection(
+            Selection selection, Member member, Set<String> leasePool, boolean inTransaction) {
         String name = name(selection);
-        if (home.equals(Set.of(name))) {
+        if (leasePool.equals(Set.of(name))) {
             return Optional.empty();
         }
         // An expression may give any name, and the group "main" has the pool "main_1".
         boolean isCertain = !inTransaction
                 && !DynamicPools.of(module).primary().isEmpty()
-                && Stream.concat(home.stream(), Stream.of(name)).allMatch(each -> each.matches("[\\w.-]+"))
-                && home.stream().noneMatch(each -> (name + "_").startsWith(each + "_") || each.startsWith(name + "_"));
+                && Stream.concat(leasePool.stream(), Stream.of(name)).allMatch(each -> each.matches("[\\w.-]+"))
+                && leasePool.stream()
+                        .noneMatch(each -> (name + "_").startsWith(each + "_") || each.startsWith(name + "_"));
         return Optional.of(new Cause(
                 member, selection.in().file().path(), selection.annotation().span(), "This annotation", isCertain));
     }
@@ -288,12 +278,7 @@ public final class OtherDatabaseCheck {
         }
         return SessionFactories.of(graph).of(graph.body(step.member()).owner(call)).stream()
                 .filter(each -> each.isOnOtherPool() != Match.NEVER)
-                .map(each -> new Cause(
-                        Member.initializers(each.in()),
-                        each.in().file().path(),
-                        each.at(),
-                        "The factory " + each.name(),
-                        false))
+                .map(each -> Cause.possible(Member.initializers(each.in()), each.at(), "The factory " + each.name()))
                 .findFirst();
     }
 }

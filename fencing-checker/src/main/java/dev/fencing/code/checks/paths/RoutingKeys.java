@@ -7,10 +7,12 @@ import dev.fencing.code.commit.spring.SpringModel;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
+import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
@@ -67,14 +69,7 @@ final class RoutingKeys {
         List<KnownField> keyFields = keyFields().toList();
         this.hasOwnRouter = !keyFields.isEmpty();
         Stream.concat(keyFields.stream().flatMap(new Usages(module)::aliases), holders)
-                .forEach(use -> graph.body(use.member())
-                        .syntax()
-                        .withUses(use.at())
-                        .flatMap(each -> graph.body(use.member()).syntax().calledOn(each).stream())
-                        .map(graph.body(use.member()).syntax()::lastOfChain)
-                        .filter(call -> Containers.mutates(call.name()))
-                        .forEach(call -> direct.computeIfAbsent(use.member(), key -> new HashSet<>())
-                                .add(call.span())));
+                .forEach(this::addDirectChanges);
         this.changing = Links.of(graph).above(direct.keySet().stream());
         graph.calling(DataSources.SET_DEFAULT_TARGET).forEach(this::addDefaultKeys);
     }
@@ -85,7 +80,7 @@ final class RoutingKeys {
         List<Change> earlier = new ArrayList<>(in(member, 0).stream()
                 .filter(each -> each.call().at().span().end() <= code.span().start())
                 .toList());
-        // Tenants.runAs(tenant, () -> stock.set(count))
+        // A helper may set the key around a callback, as in Tenants.runAs(tenant, () -> stock.set(count)).
         body.syntax()
                 .enclosingClosures(code)
                 .flatMap(body.syntax()::withUses)
@@ -103,8 +98,7 @@ final class RoutingKeys {
                 .filter(advice -> SpringModel.isAdvice(advice)
                         && !routesReads(advice)
                         && SpringModel.mayAdvise(graph, advice, method))
-                .sorted(Comparator.comparing(Member::className)
-                        .thenComparing(each -> each.method().span().start()))
+                .sorted(Paths.MEMBER_ORDER)
                 .flatMap(this::settings)
                 .map(each -> constant(each.key().orElseThrow()).isPresent()
                         ? each
@@ -202,12 +196,23 @@ final class RoutingKeys {
                         .nodes(Method.class)
                         .anyMatch(method -> DataSources.ROUTING_METHODS.contains(method.name())))
                 .toList();
-        return Worklist.closure(
-                        routers, each -> Links.of(graph).from(each).stream().map(Links.Link::callee))
-                .stream()
+        return Links.of(graph).below(routers).stream()
                 .map(graph::body)
                 .flatMap(body -> body.syntax().expressions().stream().flatMap(each -> body.field(each).stream()))
                 .filter(known -> known.field().type().endsWith("ThreadLocal"));
+    }
+
+    /**
+     * Adds the calls that change the holder of the key, such as {@code KEY.set(name)} or {@code KEY.get().push(name)}.
+     */
+    private void addDirectChanges(Mention holder) {
+        BodySyntax syntax = graph.body(holder.member()).syntax();
+        syntax.withUses(holder.at())
+                .flatMap(each -> syntax.calledOn(each).stream())
+                .map(syntax::lastOfChain)
+                .filter(call -> Containers.mutates(call.name()))
+                .forEach(call -> direct.computeIfAbsent(holder.member(), key -> new HashSet<>())
+                        .add(call.span()));
     }
 
     /** Adds each key that stands before the default pool in a call, as in {@code targets.put(MAIN, main)}. */
@@ -239,12 +244,10 @@ final class RoutingKeys {
     /** Returns a constant string, or the name of an enum's constant. */
     private Optional<String> constant(Mention key) {
         TypedBody body = graph.body(key.member());
-        Expression value = body.syntax()
-                .inlined(
-                        key.at() instanceof Expression.Call call
-                                        && call.arguments().isEmpty()
-                                ? body.receiver(call)
-                                : key.at());
+        // Pool.MAIN.name() stands for Pool.MAIN.
+        Expression written =
+                key.at() instanceof Expression.Call call && call.arguments().isEmpty() ? body.receiver(call) : key.at();
+        Expression value = body.syntax().inlined(written);
         if (body.syntax().variable(value).isPresent()) {
             return Optional.empty();
         }

@@ -54,14 +54,15 @@ record StoredWriterCheck(CallGraph graph, Paths paths) {
     }
 
     private boolean isStored(TypedBody body, Expression code) {
-
-        return Placements.of(graph).of(body.member(), code).contains(Placements.Placement.ELSEWHERE)
-                && !new HandOffs(graph).isCertain(body.member(), code)
-                && body.syntax().enclosingClosure(code).isPresent()
-                && new HandOffs(graph)
-                        .around(body.member(), code)
-                        // Any other library runs the callback itself.
-                        .map(call -> Containers.takesElement(call.name()) || graph.isApplication(body.owner(call)))
-                        .orElse(true);
+        HandOffs handOffs = new HandOffs(graph);
+        if (!Placements.of(graph).of(body.member(), code).contains(Placements.Placement.ELSEWHERE)
+                || handOffs.isCertain(body.member(), code)
+                || body.syntax().enclosingClosure(code).isEmpty()) {
+            return false;
+        }
+        // A container or the application's own code may keep the callback. Any other library runs it itself.
+        return handOffs.around(body.member(), code)
+                .map(call -> Containers.takesElement(call.name()) || graph.isApplication(body.owner(call)))
+                .orElse(true);
     }
 }

@@ -130,16 +130,12 @@ public final class TriggeredWriterCheck {
             } else if (!seen.add(next.key())) {
                 continue;
             }
-            Optional<Start> start = start(next);
-            boolean isFencedJob = start.equals(Optional.of(Start.JOB));
-            boolean isUnsafe = isFencedJob
-                    ? next.isOutside()
-                    : start.filter(each -> each.isBackground() && each != Start.SHUTDOWN)
-                            .isPresent();
-            if (isUnsafe && !isReported(next, write)) {
-                jobs.add(next);
-            } else if (!isFencedJob && !isUnsafe) {
+            Start start = start(next).orElse(Start.UNKNOWN);
+            boolean isJob = start == Start.JOB || (start.isBackground() && start != Start.SHUTDOWN);
+            if (!isJob) {
                 above(next).forEach(pending::add);
+            } else if ((start != Start.JOB || next.isOutside()) && !isReported(next, write)) {
+                jobs.add(next);
             }
         }
         jobs.sort(Comparator.comparing(Visit::isAtLimit).thenComparing(each -> PathMessages.name(each.member())));
@@ -190,19 +186,21 @@ public final class TriggeredWriterCheck {
 
     private Optional<Start> start(Visit visit) {
         Member member = visit.member();
-        EntryPoints entries = EntryPoints.of(graph);
-        Expression call = visit.call().orElse(null);
-        if (call == null) {
-            return entries.of(member);
+        return visit.call()
+                .flatMap(call -> startAt(member, call))
+                .or(() -> EntryPoints.of(graph).of(member));
+    }
+
+    /** Returns the start of a call in a callback or a loop that is a job of its own. */
+    private Optional<Start> startAt(Member member, Expression call) {
+        Optional<Start> ofCallback = Placements.of(graph).of(member, call).stream()
+                .flatMap(place -> EntryPoints.of(graph).at(member, call, place).stream())
+                .max(Comparator.naturalOrder());
+        if (ofCallback.isPresent()) {
+            return ofCallback;
         }
-        return Placements.of(graph).of(member, call).stream()
-                .flatMap(place -> entries.at(member, call, place).stream())
-                .max(Comparator.naturalOrder())
-                .or(() -> JobCode.of(graph.module())
-                        .at(graph.body(member), call)
-                        .filter(any -> !contexts.isFenced(member, call))
-                        .map(Start::of))
-                .or(() -> entries.of(member));
+        Optional<JobCode.Kind> inferred = JobCode.of(graph.module()).at(graph.body(member), call);
+        return inferred.isEmpty() || contexts.isFenced(member, call) ? Optional.empty() : inferred.map(Start::of);
     }
 
     /** Whether the job's call has an ordinary path to the table, which is rejected. */
@@ -219,32 +217,21 @@ public final class TriggeredWriterCheck {
 
     private static void report(PathStep write, Visit job, FileFindings findings) {
         TableName table = write.reach().table().name();
-        String fix =
-                "Move this write into the job, under its @FencedJob and on its thread. If a stale write does no harm, give the @NonJobWriter background = true.";
-        if (write.reach().table().hasEpochColumn()) {
-            fix = "Make this write in the job itself, with a @FencedWrite method.";
-        }
+        String fix = write.reach().table().hasEpochColumn()
+                ? "Make this write in the job itself, with a @FencedWrite method."
+                : "Move this write into the job, under its @FencedJob and on its thread. If a stale write does no harm, give the @NonJobWriter background = true.";
         if (job.isCertain()) {
+            String message = "This call makes " + PathMessages.name(write.member()) + " write the fenced table " + table
+                    + " on another thread, outside any job. The @NonJobWriter on the way checks no lease.";
             findings.add(
-                    job.member(),
-                    Rule.UnfencedWrite,
-                    job.call().orElseThrow().span(),
-                    table,
-                    "This call makes " + PathMessages.name(write.member()) + " write the fenced table " + table
-                            + " on another thread, outside any job. The @NonJobWriter on the way checks no lease.",
-                    fix);
-        } else {
-            findings.add(
-                    write.member(),
-                    Rule.UnknownEntryPoint,
-                    write.at().span(),
-                    table,
-                    (job.isAtLimit()
-                                    ? "The search for what runs this code has reached " + Budget.LIMIT + ", so any job"
-                                    : "The job " + PathMessages.name(job.member()))
-                            + " may trigger this write of the fenced table " + table
-                            + ", outside a lease. The @NonJobWriter on the way checks none.",
-                    fix);
+                    job.member(), Rule.UnfencedWrite, job.call().orElseThrow().span(), table, message, fix);
+            return;
         }
+        String subject = job.isAtLimit()
+                ? "The search for what runs this code has reached " + Budget.LIMIT + ", so any job"
+                : "The job " + PathMessages.name(job.member());
+        String message = subject + " may trigger this write of the fenced table " + table
+                + ", outside a lease. The @NonJobWriter on the way checks none.";
+        findings.add(write.member(), Rule.UnknownEntryPoint, write.at().span(), table, message, fix);
     }
 }

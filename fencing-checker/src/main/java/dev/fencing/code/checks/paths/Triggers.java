@@ -80,16 +80,7 @@ final class Triggers {
     }
 
     List<Trigger> of(Member member) {
-        return ofMembers.computeIfAbsent(
-                member,
-                key -> Stream.of(
-                                ofAdvice(member),
-                                ofFallback(member),
-                                ofListener(member),
-                                ofEntity(member),
-                                ofOverride(member))
-                        .flatMap(each -> each)
-                        .toList());
+        return ofMembers.computeIfAbsent(member, this::find);
     }
 
     /** Returns the triggers of the callbacks around some code. */
@@ -102,6 +93,12 @@ final class Triggers {
                 .enclosingClosures(code)
                 .flatMap(closure ->
                         ofClosures.computeIfAbsent(closure, key -> ofStored(new Mention(member, closure))).stream());
+    }
+
+    private List<Trigger> find(Member member) {
+        return Stream.of(ofAdvice(member), ofFallback(member), ofListener(member), ofEntity(member), ofOverride(member))
+                .flatMap(each -> each)
+                .toList();
     }
 
     private Stream<Trigger> ofAdvice(Member advice) {
@@ -153,17 +150,14 @@ final class Triggers {
         // Spring keeps a transactional listener on the publisher's thread.
         boolean isTransactional = !events.runsBeforeCommit(listener)
                 || graph.methodAnnotations(listener).anyMatch("TransactionalEventListener"::equals);
-        Kind delivery = events.isRerouted() && !isTransactional && hasAsynchronousMulticaster()
-                ? Kind.OTHER_THREAD
-                : Kind.IN_PLACE;
+        boolean leavesThread = events.isRerouted() && !isTransactional && hasAsynchronousMulticaster();
         List<Trigger> found = new ArrayList<>();
-        events.returningTo(listener)
-                .forEach(each -> found.add(new Trigger(
-                        each, Optional.empty(), delivery == Kind.IN_PLACE ? delivery : Kind.UNKNOWN_THREAD)));
+        Kind ofResult = leavesThread ? Kind.UNKNOWN_THREAD : Kind.IN_PLACE;
+        events.returningTo(listener).forEach(each -> found.add(new Trigger(each, Optional.empty(), ofResult)));
         for (Links.Link link : Links.of(graph).to(listener)) {
-            if (delivery == Kind.OTHER_THREAD
+            if (leavesThread
                     && ThreadTransactions.eventMethods().contains(link.call().name())) {
-                found.add(new Trigger(link.caller(), Optional.of(link.call()), delivery));
+                found.add(new Trigger(link.caller(), Optional.of(link.call()), Kind.OTHER_THREAD));
             }
         }
         calls(
@@ -175,23 +169,22 @@ final class Triggers {
         return found.stream();
     }
 
-    /**
-     * Whether the bean that delivers all events gets an executor. A multicaster that a class keeps for itself does not
-     * count.
-     */
     private boolean hasAsynchronousMulticaster() {
-        return calls(
-                        graph.calling(ThreadTransactions.SET_EXECUTOR),
-                        Kind.OTHER_THREAD,
-                        (body, call) -> call.name().equals(ThreadTransactions.SET_EXECUTOR)
-                                && module.hasSupertype(body.owner(call), ThreadTransactions::reroutesEvents)
-                                && call.arguments().stream()
-                                        .noneMatch(
-                                                each -> body.type(each).name().endsWith("SyncTaskExecutor"))
-                                && ProxyTracer.of(graph).origins(body.member(), body.receiver(call)).stream()
-                                        .anyMatch(this::mayBeMulticasterBean))
-                .findAny()
-                .isPresent();
+        return graph.calling(ThreadTransactions.SET_EXECUTOR)
+                .map(graph::body)
+                .anyMatch(body -> body.syntax().calls().stream().anyMatch(call -> givesEventsAnExecutor(body, call)));
+    }
+
+    private boolean givesEventsAnExecutor(TypedBody body, Expression.Call call) {
+        if (!call.name().equals(ThreadTransactions.SET_EXECUTOR)
+                || !module.hasSupertype(body.owner(call), ThreadTransactions::reroutesEvents)
+                || call.arguments().stream()
+                        .anyMatch(each -> body.type(each).name().endsWith("SyncTaskExecutor"))) {
+            return false;
+        }
+        // A multicaster that a class keeps for itself does not deliver the application's events.
+        return ProxyTracer.of(graph).origins(body.member(), body.receiver(call)).stream()
+                .anyMatch(this::mayBeMulticasterBean);
     }
 
     private boolean mayBeMulticasterBean(Mention origin) {
@@ -223,16 +216,13 @@ final class Triggers {
         if (graph.withOverridden(method).noneMatch(new SecondCallers(graph)::overridesLibrary)) {
             return Stream.empty();
         }
-
         boolean isTask = JobCode.of(module).isTask(method);
-        return objects.origins(method.className())
-                .flatMap(origin -> users(
-                        origin,
-                        objects.calls(origin, method.className())
-                                .map(calls -> calls.stream()
-                                        .filter(each -> mayRun(each, method))
-                                        .toList()),
-                        isTask ? Kind.OTHER_THREAD : Kind.UNKNOWN_THREAD));
+        return objects.origins(method.className()).flatMap(origin -> {
+            Optional<List<CallOperand>> calls = objects.calls(origin, method.className())
+                    .map(all ->
+                            all.stream().filter(each -> mayRun(each, method)).toList());
+            return users(origin, calls, isTask ? Kind.OTHER_THREAD : Kind.UNKNOWN_THREAD);
+        });
     }
 
     /** Whether a call that the search has reached may run a method of its operand. */
@@ -257,11 +247,10 @@ final class Triggers {
     }
 
     private List<Trigger> ofStored(Mention closure) {
+        Optional<List<CallOperand>> calls =
+                ForeignFlow.calls(module, closure, Optional.empty(), this::isCarried, budget);
         // The paths through the callback's own member are judged as usual.
-        return users(
-                        closure,
-                        ForeignFlow.calls(module, closure, Optional.empty(), this::isCarried, budget),
-                        Kind.UNKNOWN_THREAD)
+        return users(closure, calls, Kind.UNKNOWN_THREAD)
                 .filter(each ->
                         each.kind() == Kind.NOT_FOLLOWED || !each.member().equals(closure.member()))
                 .toList();
@@ -281,11 +270,12 @@ final class Triggers {
         for (CallOperand each : calls.get()) {
             Optional<Kind> kind = place(each, asTask);
             kind.ifPresent(place -> found.add(new Trigger(each.member(), Optional.of(each.call()), place)));
+            // A library that is given the callback may keep it as a subscriber.
             if (kind.equals(Optional.of(Kind.UNKNOWN_THREAD))
                     && !each.isReceiver()
                     && !new HandOffs(graph).startsTask(each)
                     && !isOfRequest(object.member())) {
-                feeding(graph.body(each.member()), each.call()).forEach(found::add);
+                usesOfSource(graph.body(each.member()), each.call()).forEach(found::add);
             }
         }
         return found.stream();
@@ -295,10 +285,7 @@ final class Triggers {
         return orm.scopes().of(member).stream().anyMatch(each -> each.inRequest() || each.start() == Start.REQUEST);
     }
 
-    /**
-     * Returns where a call runs the code of its operand, unless it only keeps it or passes it to the application's own
-     * code.
-     */
+    /** Returns where a call runs its operand; nothing if it only keeps it, or passes it to the application's code. */
     private Optional<Kind> place(CallOperand operand, Kind asTask) {
         TypedBody body = graph.body(operand.member());
         Expression.Call call = operand.call();
@@ -324,12 +311,11 @@ final class Triggers {
     }
 
     /** After {@code sink.asFlux().subscribe(callback)} at startup, any use of that field may run the callback. */
-    private Stream<Trigger> feeding(TypedBody body, Expression.Call subscription) {
+    private Stream<Trigger> usesOfSource(TypedBody body, Expression.Call subscription) {
         return body.syntax()
                 .chain(subscription)
-                .flatMap(
-                        each -> (each instanceof Expression.Call getter ? body.returnedField(getter) : body.field(each))
-                                .stream())
+                .map(each -> each instanceof Expression.Call getter ? body.returnedField(getter) : body.field(each))
+                .flatMap(Optional::stream)
                 .filter(known -> !graph.isApplication(module.typeOf(known)))
                 .flatMap(new Usages(module)::aliases)
                 .map(use -> new Trigger(use.member(), Optional.of(use.at()), Kind.UNKNOWN_THREAD));
