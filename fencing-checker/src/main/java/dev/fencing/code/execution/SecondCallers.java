@@ -4,15 +4,21 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.PlatformClasses;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Finds the signs that a framework calls a method which the sources call too. Having a caller, it is no entry point, so
- * a request's accepted path would hide the framework's.
+ * Finds the signs that a framework calls a method which the sources call too. Such a method is not an entry point, so
+ * the accepted path of a request would hide the path of the framework.
  *
  * <pre>{@code
  * class Sync implements CommandLineRunner { public void run(String... args) { … } }
@@ -25,7 +31,10 @@ public record SecondCallers(CallGraph graph) {
         if (!member.hasBody() || member.isConstructor()) {
             return false;
         }
-        return hasSuchAnnotation(member) || implementsLibrary(member) || isNamedInAnnotation(member);
+        return hasCallbackAnnotation(member)
+                || implementsLibrary(member)
+                || graph.overridden(member).anyMatch(this::redeclaresLibrary)
+                || isNamedInAnnotation(member);
     }
 
     /** Whether a method overrides that of a library, with or without {@code @Override}. */
@@ -33,12 +42,12 @@ public record SecondCallers(CallGraph graph) {
         return !member.isConstructor() && (Links.of(graph).overridesLibrary(member) || implementsLibrary(member));
     }
 
-    private boolean hasSuchAnnotation(Member member) {
+    private boolean hasCallbackAnnotation(Member member) {
         if (graph.methodAnnotations(member)
                 .anyMatch(each -> BackgroundWork.isFallback(each) || ManagedEntities.isWriteCallback(each))) {
             return true;
         }
-        // Most unknown annotations only wrap a call. That of a timer, which has no arguments, or of advice starts one.
+        // Most unknown annotations only wrap a call. One may start a call on advice, or on a method that fits a timer.
         boolean mayStart =
                 (member.method().isVoid() && member.method().parameters().isEmpty())
                         || Names.hasAnnotation(member.in().type().annotations(), "Aspect"::equals);
@@ -47,41 +56,91 @@ public record SecondCallers(CallGraph graph) {
 
     /** An override is known as one even without {@code @Override}, if its library is in view. */
     private boolean implementsLibrary(Member member) {
-        // An interface that extends a library's declares its own overloads, such as save(Form) beside save(T).
+        // An interface that extends a library's may declare an overload, such as save(Form) beside save(T).
         boolean mayBeOverload = !member.method().parameters().isEmpty()
-                && graph.overridden(member).anyMatch(this::hasNamesakeInLibrary);
-        return !mayBeOverload && hasNamesakeInLibrary(member);
+                && graph.overridden(member).flatMap(this::namesakes).findAny().isPresent();
+        return namesakes(member).anyMatch(parameters -> !mayBeOverload || mayHave(member, parameters));
     }
 
-    private boolean hasNamesakeInLibrary(Member member) {
+    /** If the library is out of view, only {@code @Override} shows that an own supertype repeats its method. */
+    private boolean redeclaresLibrary(Member inherited) {
+        return Trees.hasAnnotation(inherited.method().annotations(), "Override")
+                && graph.overridden(inherited).findAny().isEmpty();
+    }
+
+    /** Returns the erased parameters of each method with the name of a member in its supertypes from libraries. */
+    private Stream<List<StaticType>> namesakes(Member member) {
         ProgramIndex module = graph.module();
-        Method method = member.method();
-        return module.hasSupertype(
-                member.className(),
-                type -> !graph.isApplication(type)
-                        && !type.equals(Names.OBJECT)
-                        && (PlatformClasses.instanceMethods(type.contains(".") ? type : "java.lang." + type)
-                                        .filter(names -> names.contains(method.name()))
-                                        .isPresent()
-                                || !module.outside()
-                                        .methods(
-                                                type,
-                                                method.name(),
-                                                method.parameters().size())
-                                        .isEmpty()));
+        String name = member.method().name();
+        return module.withSupertypes(member.className()).stream()
+                .filter(type -> !graph.isApplication(type) && !type.equals(Names.OBJECT))
+                .flatMap(type -> {
+                    // The JDK is known even without a class path, where the types of java.lang are unqualified.
+                    String qualified = type.contains(".") ? type : "java.lang." + type;
+                    if (PlatformClasses.instanceMethods(qualified)
+                            .orElse(Set.of())
+                            .contains(name)) {
+                        return inJdk(qualified, name);
+                    }
+                    return module
+                            .outside()
+                            .methods(type, name, member.method().parameters().size())
+                            .stream()
+                            .map(module.methods()::parameters);
+                });
+    }
+
+    private static Stream<List<StaticType>> inJdk(String type, String method) {
+        try {
+            return Stream.of(Class.forName(type, false, ClassLoader.getPlatformClassLoader())
+                            .getMethods())
+                    .filter(each -> each.getName().equals(method))
+                    .map(each -> Stream.of(each.getParameterTypes())
+                            .map(parameter ->
+                                    StaticType.of(parameter.getTypeName().replace('$', '.')))
+                            .toList());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private boolean mayHave(Member member, List<StaticType> erased) {
+        Methods methods = graph.module().methods();
+        List<StaticType> own = methods.parameters(methods.callee(member));
+        return own.size() == erased.size()
+                && IntStream.range(0, own.size()).allMatch(i -> mayBeSame(own.get(i), erased.get(i), member));
+    }
+
+    /** Whether the parameter of a member may be that of a library's method, whose type is erased. */
+    private boolean mayBeSame(StaticType own, StaticType erased, Member member) {
+        ProgramIndex module = graph.module();
+        String name = Names.unboxed(own.name());
+        if (!own.isKnown() || !erased.isKnown() || name.equals(Names.unboxed(erased.name()))) {
+            return true;
+        }
+        if (!erased.isAny() && !module.isSubtype(own.name(), erased.name())) {
+            return false;
+        }
+        // The library's parameter may be a type variable: Consumer<String> turns accept(Object) into accept(String).
+        return own.isVariable()
+                || module.withSupertypes(member.className()).stream()
+                        .flatMap(type -> module.signature(type).stream())
+                        .flatMap(in -> in.type().supertypes().stream())
+                        .flatMap(supertype -> supertype.arguments().stream())
+                        .anyMatch(argument -> Names.unboxed(argument).equals(name));
     }
 
     /** Examples are {@code fallbackMethod = "retry"} in its class, and {@code initMethod = "start"} on its bean. */
     private boolean isNamedInAnnotation(Member member) {
+        ProgramIndex module = graph.module();
         String name = member.method().name();
         return graph.inFilesWith('"' + name + '"')
-                .filter(each -> graph.module().areRelated(each.className(), member.className())
-                        || graph.module().areRelated(graph.module().resultOf(each), member.className()))
+                .filter(each -> module.areRelated(each.className(), member.className())
+                        || module.areRelated(module.resultOf(each), member.className()))
                 .flatMap(each -> each.method().annotations().stream())
-                .flatMap(annotation -> annotation.values().keySet().stream()
-                        .filter(element -> element.endsWith("Method"))
-                        .flatMap(element -> annotation.value(element).stream()))
-                .anyMatch(value -> value instanceof Expression.Text text
+                .flatMap(annotation -> annotation.values().entrySet().stream())
+                .anyMatch(element -> element.getKey().endsWith("Method")
+                        && element.getValue() instanceof Expression.Text text
                         && text.text().text().equals(name));
     }
 }

@@ -5,6 +5,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.SecondCallers;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.CodeSummaries;
@@ -48,7 +49,7 @@ public record PathMessages(CallGraph graph) {
                 + (entryPoints > 1 ? " " + entryPoints + " entry points lead here." : "");
     }
 
-    /** Returns a sentence after a space if all paths begin in unused code, for which no annotation is the right fix. */
+    /** Returns a further sentence if all paths begin in unused code, which needs deleting and no annotation. */
     public String ifUnused(List<ReportedPath> routes) {
         List<Member> first =
                 routes.stream().map(each -> each.first().member()).distinct().toList();
@@ -66,6 +67,7 @@ public record PathMessages(CallGraph graph) {
                 && entries.isUncalled(member)
                 && !entries.mayBeJob(member)
                 && !entries.mayHaveUnseenCaller(member)
+                && !new SecondCallers(graph).mayCall(member)
                 && !member.method().name().equals("main");
     }
 
@@ -78,7 +80,14 @@ public record PathMessages(CallGraph graph) {
         return Language.of(member.in().file().path());
     }
 
-    /** Returns the kind of an entry point as the report shows it. */
+    /** Returns the kind of a path's entry point as the report shows it. */
+    public static String kind(ReportedPath route) {
+        // An aspect is judged like a request, but it runs for whoever calls the advised method.
+        boolean isAspect =
+                Trees.hasAnnotation(route.first().member().in().type().annotations(), "Aspect");
+        return route.start() == Start.REQUEST && isAspect ? "aspect" : kind(route.start());
+    }
+
     public static String kind(Start start) {
         return switch (start) {
             case JOB -> "fenced job";
@@ -188,9 +197,8 @@ public record PathMessages(CallGraph graph) {
 
     private String problem(ReportedPath route, List<PathStep> chain) {
         Reach reach = route.step().reach();
-        String a = (route.start() == Start.EVENT ? "an " : "a ")
-                + kind(route.start())
-                + (route.foreign() ? " of another module" : "");
+        String kind = kind(route);
+        String a = (kind.matches("[aeiou].*") ? "an " : "a ") + kind + (route.foreign() ? " of another module" : "");
         return switch (route.start()) {
             case JOB, ESCAPED -> {
                 if (route.start() == Start.JOB && reach.onJobConnection()) {

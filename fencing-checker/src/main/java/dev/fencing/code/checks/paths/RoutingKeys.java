@@ -7,10 +7,12 @@ import dev.fencing.code.commit.spring.SpringModel;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
+import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
@@ -43,6 +45,9 @@ final class RoutingKeys {
     /** A call that sets the key to {@code key}, or else clears or restores it. */
     record Change(Mention call, Optional<Mention> key) {}
 
+    /** How many levels of helpers are searched for a change. */
+    private static final int MAX_DEPTH = 100;
+
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Map<Member, Set<Span>> direct = new HashMap<>();
@@ -64,14 +69,7 @@ final class RoutingKeys {
         List<KnownField> keyFields = keyFields().toList();
         this.hasOwnRouter = !keyFields.isEmpty();
         Stream.concat(keyFields.stream().flatMap(new Usages(module)::aliases), holders)
-                .forEach(use -> graph.body(use.member())
-                        .syntax()
-                        .withUses(use.at())
-                        .flatMap(each -> graph.body(use.member()).syntax().calledOn(each).stream())
-                        .map(graph.body(use.member()).syntax()::lastOfChain)
-                        .filter(call -> Containers.mutates(call.name()))
-                        .forEach(call -> direct.computeIfAbsent(use.member(), key -> new HashSet<>())
-                                .add(call.span())));
+                .forEach(this::addDirectChanges);
         this.changing = Links.of(graph).above(direct.keySet().stream());
         graph.calling(DataSources.SET_DEFAULT_TARGET).forEach(this::addDefaultKeys);
     }
@@ -79,10 +77,10 @@ final class RoutingKeys {
     /** Returns the change that is in force at some code, if its own member makes one. */
     Optional<Change> at(Member member, Expression code) {
         TypedBody body = graph.body(member);
-        List<Change> earlier = new ArrayList<>(in(member).stream()
+        List<Change> earlier = new ArrayList<>(in(member, 0).stream()
                 .filter(each -> each.call().at().span().end() <= code.span().start())
                 .toList());
-        // Tenants.runAs(tenant, () -> stock.set(count))
+        // A helper may set the key around a callback, as in Tenants.runAs(tenant, () -> stock.set(count)).
         body.syntax()
                 .enclosingClosures(code)
                 .flatMap(body.syntax()::withUses)
@@ -100,8 +98,7 @@ final class RoutingKeys {
                 .filter(advice -> SpringModel.isAdvice(advice)
                         && !routesReads(advice)
                         && SpringModel.mayAdvise(graph, advice, method))
-                .sorted(Comparator.comparing(Member::className)
-                        .thenComparing(each -> each.method().span().start()))
+                .sorted(Paths.MEMBER_ORDER)
                 .flatMap(this::settings)
                 .map(each -> constant(each.key().orElseThrow()).isPresent()
                         ? each
@@ -133,11 +130,11 @@ final class RoutingKeys {
     }
 
     private Stream<Change> settings(Member member) {
-        return in(member).stream().filter(each -> each.key().isPresent());
+        return in(member, 0).stream().filter(each -> each.key().isPresent());
     }
 
     /** Returns the changes that a member makes, itself or through a callee that leaves the key changed. */
-    private List<Change> in(Member member) {
+    private List<Change> in(Member member, int depth) {
         if (!changing.contains(member) || changes.containsKey(member)) {
             return changes.getOrDefault(member, List.of());
         }
@@ -151,19 +148,24 @@ final class RoutingKeys {
                         member, call, call.arguments().stream().findFirst().map(key -> new Mention(member, key))));
             }
             for (Member callee : body.targets(call)) {
-                lasting(callee).ifPresent(each -> found.add(seenFrom(member, call, each)));
+                if (depth < MAX_DEPTH) {
+                    lasting(in(callee, depth + 1)).ifPresent(each -> found.add(seenFrom(member, call, each)));
+                } else if (changing.contains(callee)) {
+                    // A callee that is not searched may set any key.
+                    found.add(change(member, call, Optional.of(new Mention(member, call))));
+                }
             }
         }
         changes.put(member, found);
         return found;
     }
 
-    /** A method that sets a key and clears it again changes nothing for its caller. */
-    private Optional<Change> lasting(Member callee) {
-        return in(callee).stream()
+    /** Returns the change that a method leaves to its caller. One that sets a key and clears it again leaves none. */
+    private static Optional<Change> lasting(List<Change> inMethod) {
+        boolean setsKey = inMethod.stream().anyMatch(each -> each.key().isPresent());
+        return inMethod.stream()
                 .reduce((earlier, later) -> later)
-                .filter(last ->
-                        last.key().isPresent() || settings(callee).findAny().isEmpty());
+                .filter(last -> last.key().isPresent() || !setsKey);
     }
 
     private Change seenFrom(Member caller, Expression.Call call, Change inCallee) {
@@ -194,12 +196,23 @@ final class RoutingKeys {
                         .nodes(Method.class)
                         .anyMatch(method -> DataSources.ROUTING_METHODS.contains(method.name())))
                 .toList();
-        return Worklist.closure(
-                        routers, each -> Links.of(graph).from(each).stream().map(Links.Link::callee))
-                .stream()
+        return Links.of(graph).below(routers).stream()
                 .map(graph::body)
                 .flatMap(body -> body.syntax().expressions().stream().flatMap(each -> body.field(each).stream()))
                 .filter(known -> known.field().type().endsWith("ThreadLocal"));
+    }
+
+    /**
+     * Adds the calls that change the holder of the key, such as {@code KEY.set(name)} or {@code KEY.get().push(name)}.
+     */
+    private void addDirectChanges(Mention holder) {
+        BodySyntax syntax = graph.body(holder.member()).syntax();
+        syntax.withUses(holder.at())
+                .flatMap(each -> syntax.calledOn(each).stream())
+                .map(syntax::lastOfChain)
+                .filter(call -> Containers.mutates(call.name()))
+                .forEach(call -> direct.computeIfAbsent(holder.member(), key -> new HashSet<>())
+                        .add(call.span()));
     }
 
     /** Adds each key that stands before the default pool in a call, as in {@code targets.put(MAIN, main)}. */
@@ -231,12 +244,10 @@ final class RoutingKeys {
     /** Returns a constant string, or the name of an enum's constant. */
     private Optional<String> constant(Mention key) {
         TypedBody body = graph.body(key.member());
-        Expression value = body.syntax()
-                .inlined(
-                        key.at() instanceof Expression.Call call
-                                        && call.arguments().isEmpty()
-                                ? body.receiver(call)
-                                : key.at());
+        // Pool.MAIN.name() stands for Pool.MAIN.
+        Expression written =
+                key.at() instanceof Expression.Call call && call.arguments().isEmpty() ? body.receiver(call) : key.at();
+        Expression value = body.syntax().inlined(written);
         if (body.syntax().variable(value).isPresent()) {
             return Optional.empty();
         }
