@@ -2,7 +2,7 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.checks.claims.CarriedEpochs;
 import dev.fencing.code.checks.claims.ClaimMethodCheck;
-import dev.fencing.code.checks.claims.EpochDutyCheck;
+import dev.fencing.code.checks.claims.RequiredEpochCheck;
 import dev.fencing.code.checks.claims.FetchedClaimCheck;
 import dev.fencing.code.checks.claims.KnownWork;
 import dev.fencing.code.checks.claims.PresentedEpochs;
@@ -57,7 +57,7 @@ final class MemberChecker {
     private final MethodSummaries summaries;
     private final ClaimMethodCheck claimMethods;
     private final CarriedEpochs epochs;
-    private final EpochDutyCheck duties;
+    private final RequiredEpochCheck requiredEpochs;
     private final FetchedClaimCheck fetchedClaims;
     private final UnlockedReadCheck unlockedReads;
     private final TestedWriteCheck testedWrites;
@@ -82,7 +82,7 @@ final class MemberChecker {
         this.claimMethods = new ClaimMethodCheck(declared, declarations, program.queries(), summaries);
         PresentedEpochs presented = PresentedEpochs.of(declared, summaries.sql());
         this.epochs = CarriedEpochs.of(module, presented);
-        this.duties = new EpochDutyCheck(
+        this.requiredEpochs = new RequiredEpochCheck(
                 program.proofs().model(), presented, program.orm().scopes());
         this.fetchedClaims = FetchedClaimCheck.of(declared, summaries, epochs);
         this.unlockedReads = new UnlockedReadCheck(program.orm(), program.queries(), summaries);
@@ -102,11 +102,11 @@ final class MemberChecker {
         Set<SqlUse> counted = sqlUses.check(body, names);
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
-        duties.checkUnfollowed(body);
+        requiredEpochs.checkUnfollowed(body);
         List<MethodState.Passed> passed = epochs.passedIn(member, body);
         EpochCheck.check(
                 body,
-                Stream.concat(passed.stream(), duties.unproved(body, passed).stream())
+                Stream.concat(passed.stream(), requiredEpochs.unproved(body, passed).stream())
                         .filter(each -> !(each.source() instanceof Provenance.Other
                                 && claimMethods.isIssuedInMemory(body.file(), each.at())))
                         .filter(each -> !UntracedEpoch.isAssumed(

@@ -1,6 +1,6 @@
 package dev.fencing.code.dataflow;
 
-import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.EpochRequirements;
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.heuristics.SqlValues;
 import dev.fencing.code.library.ExternalEffects;
@@ -127,14 +127,14 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Records the arguments that are epochs only to an implementation, or to a method further on. */
     void recordRequired(Expression.Call call, IntFunction<Value> values) {
-        Map<Integer, List<EpochDuties.Duty>> byPosition = EpochDuties.of(body.module()).at(body.typed(), call).stream()
-                .collect(Collectors.groupingBy(EpochDuties.Duty::position, TreeMap::new, Collectors.toList()));
-        byPosition.forEach((position, duties) -> {
+        Map<Integer, List<EpochRequirements.Requirement>> byPosition = EpochRequirements.of(body.module()).at(body.typed(), call).stream()
+                .collect(Collectors.groupingBy(EpochRequirements.Requirement::position, TreeMap::new, Collectors.toList()));
+        byPosition.forEach((position, requirements) -> {
             for (Expression argument : body.typed().operands(call, position, false)) {
                 Value value = values.apply(position);
                 if (!value.isClaim()) {
                     Provenance source = value.origin(evaluator.written(argument.span()));
-                    body.owed().add(new MethodState.Owed(call, argument, duties, source));
+                    body.requiredEpochs().add(new MethodState.RequiredEpoch(call, argument, requirements, source));
                 }
             }
         });

@@ -1,7 +1,7 @@
 package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.EpochRequirements;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
@@ -85,8 +85,8 @@ public record Roles(ProgramIndex module) {
     public boolean takesEpoch(Member member) {
         return !module.methods().callee(member).epochs().isEmpty()
                 // Where the callers are in view, they are the ones that hold the claim.
-                || (EpochDuties.of(module).named(member.method().name()).contains(member)
-                        && !EpochDuties.of(module).handsOn(member)
+                || (EpochRequirements.of(module).named(member.method().name()).contains(member)
+                        && !EpochRequirements.of(module).handsOn(member)
                         && CallGraph.of(module).callers(member).isEmpty())
                 || takes(member, FencingRuntime.TOKEN)
                 || takes(member, FencingRuntime.CLAIM);

@@ -2,7 +2,7 @@ package dev.fencing.code.state;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.EpochRequirements;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Names;
@@ -54,12 +54,12 @@ public final class MethodState {
     public record Handed(Callee to, int position, Span at, Provenance source) {}
 
     /** An argument that must be the claim's epoch, although the method that the call names does not mark it. */
-    public record Owed(Expression.Call call, Expression argument, List<EpochDuties.Duty> duties, Provenance source) {
+    public record RequiredEpoch(Expression.Call call, Expression argument, List<EpochRequirements.Requirement> requirements, Provenance source) {
         /** Whether the declared parameter has a type variable, so that the argument need not be a number at all. */
         public boolean isGeneric(MethodState in) {
             return in.callees().of(call).stream()
                     .flatMap(callee -> in.module().methods().parameters(callee).stream()
-                            .skip(duties.get(0).position())
+                            .skip(requirements.get(0).position())
                             .limit(1))
                     .anyMatch(StaticType::isVariable);
         }
@@ -105,7 +105,7 @@ public final class MethodState {
     private final Set<Span> claimLoops = new HashSet<>();
     private final List<Statement> code = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
-    private final List<Owed> owed = new ArrayList<>();
+    private final List<RequiredEpoch> requiredEpochs = new ArrayList<>();
     private final Set<Handed> handed = new LinkedHashSet<>();
     private final IdentityHashMap<Expression, Provenance> foreign = new IdentityHashMap<>(2);
     private final Map<Span, Value> assumed = new HashMap<>();
@@ -308,8 +308,8 @@ public final class MethodState {
         return passed;
     }
 
-    public List<Owed> owed() {
-        return owed;
+    public List<RequiredEpoch> requiredEpochs() {
+        return requiredEpochs;
     }
 
     public TypedBody typed() {

@@ -2,7 +2,7 @@ package dev.fencing.code.summary;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.EpochRequirements;
 import dev.fencing.code.calls.ReceiverTypes;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.dataflow.EpochFields;
@@ -41,7 +41,7 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
         Optional<String> job = passedJob(call);
         // A constant is meant for an implementation that needs no epoch, or else it is reported itself.
         boolean passesConstant =
-                body.owed().stream().anyMatch(each -> each.call().span().equals(call.span()) && each.isConstant(typed));
+                body.requiredEpochs().stream().anyMatch(each -> each.call().span().equals(call.span()) && each.isConstant(typed));
         if (passesConstant || (job.isEmpty() && !graph().isApplication(typed.owner(call)))) {
             return Stream.empty();
         }
@@ -49,7 +49,7 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
                 .filter(each -> !isOnItself(call) || new ReceiverTypes(graph()).mayBe(self, each.className()))
                 .map(each -> {
                     boolean passesClaim = site.passesClaim()
-                            || EpochDuties.of(body.module()).handsOn(each)
+                            || EpochRequirements.of(body.module()).handsOn(each)
                             || (job.isPresent() && leadsToHandler(each, job.get()));
                     return new CallSite(site.owner(), Optional.of(callee(each)), List.of(), false, passesClaim);
                 })
@@ -65,22 +65,22 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
         if (summaries.sharesClaim(site) || passedJob(call).isPresent()) {
             return false;
         }
-        EpochDuties duties = EpochDuties.of(body.module());
-        List<MethodState.Owed> owed = body.owed().stream()
+        EpochRequirements requirements = EpochRequirements.of(body.module());
+        List<MethodState.RequiredEpoch> required = body.requiredEpochs().stream()
                 .filter(each -> each.call().span().equals(call.span()))
                 .toList();
         // The input of a method reference is the claim, so no argument is recorded.
-        if (owed.isEmpty() && !duties.at(body.typed(), call).isEmpty()) {
+        if (required.isEmpty() && !requirements.at(body.typed(), call).isEmpty()) {
             return false;
         }
         // A decorator passes on a number that its callers must take from their claim.
         Member member = body.types().member();
-        if (duties.handsOn(member)
+        if (requirements.handsOn(member)
                 && !graph().callers(member).isEmpty()
-                && owed.stream().anyMatch(each -> !each.isGeneric(body))) {
+                && required.stream().anyMatch(each -> !each.isGeneric(body))) {
             return false;
         }
-        return body.typed().mayRunOther(call, each -> summaries.takesClaim(callee(each)) || duties.handsOn(each));
+        return body.typed().mayRunOther(call, each -> summaries.takesClaim(callee(each)) || requirements.handsOn(each));
     }
 
     /** Returns the type of a call's receiver if it can rule out some of the overrides that the callee runs. */

@@ -1,6 +1,6 @@
 package dev.fencing.code.summary;
 
-import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.EpochRequirements;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.models.mybatis.InheritedWrites;
 import dev.fencing.code.resolve.EpochTypes;
@@ -150,7 +150,7 @@ final class Exports {
     }
 
     private boolean requiresEpoch(Member method) {
-        Set<Member> requiring = EpochDuties.of(module).named(method.method().name());
+        Set<Member> requiring = EpochRequirements.of(module).named(method.method().name());
         return !requiring.isEmpty()
                 && module.methods().namedBodies(module.methods().callee(method)).stream()
                         .anyMatch(requiring::contains);

@@ -2,7 +2,7 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.EpochRequirements;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.sql.EpochCheck;
@@ -188,7 +188,7 @@ public final class PresentedEpochs {
     }
 
     /** The method of a local class is not evaluated on its own, so its mark decides. */
-    boolean presents(EpochDuties.Slot marked) {
+    boolean presents(EpochRequirements.MethodParameter marked) {
         return module.signature(marked.method().className()).isEmpty()
                 || presents(module.methods().callee(marked.method()), marked.position());
     }
@@ -299,11 +299,11 @@ public final class PresentedEpochs {
                                 && isFence(use, ClaimContext.of(body, use, WriteContext.NONE))
                                 && !reaps(use, ClaimContext.of(body, use, WriteContext.NONE))))
                 .map(SqlUse.Bound::at);
-        Stream<Span> owed = body.owed().stream()
+        Stream<Span> required = body.requiredEpochs().stream()
                 .filter(each -> EpochResults.isGiven(each.source())
-                        && EpochDuties.of(module).leadTo(each.duties(), this::presents))
+                        && EpochRequirements.of(module).leadTo(each.requirements(), this::presents))
                 .map(each -> each.argument().span());
-        return Stream.concat(Stream.concat(passed, handed), Stream.concat(bound, owed));
+        return Stream.concat(Stream.concat(passed, handed), Stream.concat(bound, required));
     }
 
     private boolean binds(SqlUse use, Argument key) {

@@ -57,7 +57,7 @@ public final class EpochCheck {
                                 : new FormerReports(body.module()).addTo(finding, other, body));
             } else if (passed.source() instanceof Provenance.Unknown
                     && (reportsUnknown(body)
-                            || body.owed().stream()
+                            || body.requiredEpochs().stream()
                                     .anyMatch(each -> each.argument().span().equals(passed.at())))
                     && !body.place().claims()) {
                 body.report(

@@ -40,11 +40,11 @@ import java.util.stream.Stream;
  * epoch. A library's interface such as {@code Consumer} has any number of those, so a call through it requires nothing,
  * and the mark gets a warning instead.
  */
-public final class EpochDuties {
+public final class EpochRequirements {
 
     /** A parameter of a method. */
-    public record Slot(Member method, int position) {
-        public Parameter parameter() {
+    public record MethodParameter(Member method, int position) {
+        public Parameter declaration() {
             return method.method().parameters().get(position);
         }
     }
@@ -52,26 +52,26 @@ public final class EpochDuties {
     /**
      * Says that one argument must be the claim's epoch.
      *
-     * @param slot the parameter that takes it, and that is marked or handed on
+     * @param parameter the parameter that takes it, and that is marked or handed on
      * @param receiver the class that the called object must be able to have
      * @param isOptional whether the call may run an implementation that needs no epoch instead
      */
-    public record Duty(Slot slot, String receiver, boolean isOptional) {
+    public record Requirement(MethodParameter parameter, String receiver, boolean isOptional) {
         public int position() {
-            return slot.position();
+            return parameter.position();
         }
     }
 
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Map<String, Set<Member>> byName = new HashMap<>();
-    private final Map<Member, List<Duty>> own = new HashMap<>();
+    private final Map<Member, List<Requirement>> own = new HashMap<>();
     /** Only the next step is kept. With the final marks, each decorator would repeat those of all the others. */
-    private final Map<Member, Map<Duty, Set<Duty>>> handedOn = new HashMap<>();
+    private final Map<Member, Map<Requirement, Set<Requirement>>> handedOn = new HashMap<>();
 
     private final Set<Member> callers = new LinkedHashSet<>();
 
-    private EpochDuties(ProgramIndex module) {
+    private EpochRequirements(ProgramIndex module) {
         this.module = module;
         this.graph = CallGraph.of(module);
         Deque<String> pending = new ArrayDeque<>();
@@ -94,12 +94,12 @@ public final class EpochDuties {
         }
     }
 
-    public static EpochDuties of(ProgramIndex module) {
-        return module.shared(EpochDuties.class, EpochDuties::new);
+    public static EpochRequirements of(ProgramIndex module) {
+        return module.shared(EpochRequirements.class, EpochRequirements::new);
     }
 
     /** Returns what a call requires, apart from the arguments that its declared method marks. */
-    public List<Duty> at(TypedBody body, Expression.Call call) {
+    public List<Requirement> at(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
         if (call.name().equals(BodySyntax.CONSTRUCTOR) || !graph.isApplication(owner)) {
             return List.of();
@@ -114,15 +114,15 @@ public final class EpochDuties {
         List<Member> reached = body.reached(call);
         boolean mayNeedNone = reached.stream()
                 .anyMatch(each -> each.hasBody() && ofCallers(each).isEmpty());
-        Set<Duty> found = new LinkedHashSet<>();
+        Set<Requirement> found = new LinkedHashSet<>();
         for (Member target : reached) {
-            for (Duty each : ofCallers(target)) {
+            for (Requirement each : ofCallers(target)) {
                 // An inherited template method requires nothing for the step of a sibling class.
                 boolean isOfSibling = !each.receiver().equals(target.className())
                         && !module.areRelated(each.receiver(), owner)
                         && module.isSubtype(owner, target.className());
                 if (!isOfSibling && !marked.contains(each.position())) {
-                    found.add(new Duty(each.slot(), each.receiver(), each.isOptional() || mayNeedNone));
+                    found.add(new Requirement(each.parameter(), each.receiver(), each.isOptional() || mayNeedNone));
                 }
             }
         }
@@ -157,18 +157,18 @@ public final class EpochDuties {
         return callers;
     }
 
-    /** Whether some duties lead to a marked parameter that is wanted. */
-    public boolean leadTo(List<Duty> duties, Predicate<Slot> wanted) {
-        Worklist<Duty> pending = Worklist.of(duties);
-        for (Duty duty : pending) {
-            Member method = duty.slot().method();
-            if (marks(method).stream().anyMatch(each -> each.slot().equals(duty.slot())) && wanted.test(duty.slot())) {
+    /** Whether some requirements lead to a marked parameter that is wanted. */
+    public boolean leadTo(List<Requirement> requirements, Predicate<MethodParameter> wanted) {
+        Worklist<Requirement> pending = Worklist.of(requirements);
+        for (Requirement requirement : pending) {
+            Member method = requirement.parameter().method();
+            if (marks(method).stream().anyMatch(each -> each.parameter().equals(requirement.parameter())) && wanted.test(requirement.parameter())) {
                 return true;
             }
-            // A call may have made a duty optional that its method does not ask for as such.
+            // A call may have made a requirement optional that its method does not ask for as such.
             for (boolean isOptional : List.of(false, true)) {
                 handedOn.getOrDefault(method, Map.of())
-                        .getOrDefault(new Duty(duty.slot(), duty.receiver(), isOptional), Set.of())
+                        .getOrDefault(new Requirement(requirement.parameter(), requirement.receiver(), isOptional), Set.of())
                         .forEach(pending::add);
             }
         }
@@ -181,7 +181,7 @@ public final class EpochDuties {
     }
 
     /** Returns what a method's marks require, including those of the methods that it overrides. */
-    public List<Duty> marks(Member method) {
+    public List<Requirement> marks(Member method) {
         return own.computeIfAbsent(
                 method,
                 key -> graph.withOverridden(method)
@@ -190,11 +190,11 @@ public final class EpochDuties {
                         .distinct()
                         .filter(position ->
                                 !Names.isToken(callee(method).parameterTypes().get(position)))
-                        .map(position -> new Duty(new Slot(method, position), method.className(), false))
+                        .map(position -> new Requirement(new MethodParameter(method, position), method.className(), false))
                         .toList());
     }
 
-    private List<Duty> ofCallers(Member method) {
+    private List<Requirement> ofCallers(Member method) {
         return Stream.concat(marks(method).stream(), handedOn.getOrDefault(method, Map.of()).keySet().stream())
                 .toList();
     }
@@ -202,19 +202,19 @@ public final class EpochDuties {
     private void handOn(TypedBody body, Expression.Call call, Deque<String> pending) {
         Member caller = body.member();
         Map<Integer, List<Integer>> parameters = new HashMap<>();
-        for (Duty duty : at(body, call)) {
+        for (Requirement requirement : at(body, call)) {
             callers.add(caller);
             // A template method requires the epoch only in the subclass that has the mark.
-            String receiver = Trees.isThis(body.receiver(call)) && module.isSubtype(duty.receiver(), caller.className())
-                    ? duty.receiver()
+            String receiver = Trees.isThis(body.receiver(call)) && module.isSubtype(requirement.receiver(), caller.className())
+                    ? requirement.receiver()
                     : caller.className();
-            for (int position : parameters.computeIfAbsent(duty.position(), key -> passedOn(body, call, key))) {
+            for (int position : parameters.computeIfAbsent(requirement.position(), key -> passedOn(body, call, key))) {
                 handedOn.computeIfAbsent(caller, key -> new LinkedHashMap<>())
-                        .computeIfAbsent(new Duty(new Slot(caller, position), receiver, duty.isOptional()), key -> {
+                        .computeIfAbsent(new Requirement(new MethodParameter(caller, position), receiver, requirement.isOptional()), key -> {
                             index(caller, pending);
                             return new LinkedHashSet<>();
                         })
-                        .add(duty);
+                        .add(requirement);
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.EpochDuties;
+import dev.fencing.code.calls.EpochRequirements;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
@@ -29,22 +29,22 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Judges the arguments that {@link EpochDuties} finds, and warns of a mark whose callers cannot be found.
+ * Judges the arguments that {@link EpochRequirements} finds, and warns of a mark whose callers cannot be found.
  *
  * <p>Nothing at such a call asks for an epoch, so correct code may have carried it there in any way. An argument is an
  * error only if it is known not to be the claim's. If its origin is merely lost, it gets a warning.
  */
-public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, Contexts contexts) {
+public record RequiredEpochCheck(TransactionModel model, PresentedEpochs presented, Contexts contexts) {
 
     /** Returns the required epochs that are not proved to be the claim's, apart from those that are already judged. */
     public List<MethodState.Passed> unproved(MethodState body, List<MethodState.Passed> judged) {
         List<MethodState.Passed> found = new ArrayList<>();
-        for (MethodState.Owed owed : body.owed()) {
-            Span at = owed.argument().span();
+        for (MethodState.RequiredEpoch required : body.requiredEpochs()) {
+            Span at = required.argument().span();
             if (!hasError(judged, at)) {
-                origin(body, owed, any -> true)
+                origin(body, required, any -> true)
                         .ifPresent(source ->
-                                found.add(new MethodState.Passed(owed.call().name(), at, source)));
+                                found.add(new MethodState.Passed(required.call().name(), at, source)));
             }
         }
         // A call may reach several methods, and an error for one makes a warning for another needless.
@@ -57,37 +57,37 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
         return arguments.stream().anyMatch(each -> each.at().equals(at) && each.source() instanceof Provenance.Other);
     }
 
-    private Optional<Provenance> origin(MethodState body, MethodState.Owed owed, Predicate<EpochDuties.Slot> wanted) {
+    private Optional<Provenance> origin(MethodState body, MethodState.RequiredEpoch required, Predicate<EpochRequirements.MethodParameter> wanted) {
         Member member = body.types().member();
-        if (body.types().syntax().sources().ends(owed.argument()).stream()
+        if (body.types().syntax().sources().ends(required.argument()).stream()
                 .allMatch(end -> isLeftToCallers(member, end))) {
             return Optional.empty();
         }
-        EpochDuties duties = EpochDuties.of(body.module());
-        Predicate<EpochDuties.Slot> presents = wanted.and(presented::presents);
-        if (!duties.leadTo(owed.duties(), presents)) {
-            return duties.leadTo(owed.duties(), wanted.and(this::mayStore))
+        EpochRequirements requirements = EpochRequirements.of(body.module());
+        Predicate<EpochRequirements.MethodParameter> presents = wanted.and(presented::presents);
+        if (!requirements.leadTo(required.requirements(), presents)) {
+            return requirements.leadTo(required.requirements(), wanted.and(this::mayStore))
                     ? Optional.of(new Provenance.Unknown())
                     : Optional.empty();
         }
         // Code passes 0 to an implementation that needs no epoch.
-        List<EpochDuties.Duty> certain =
-                owed.duties().stream().filter(each -> !each.isOptional()).toList();
-        boolean mayBeForOther = (owed.isGeneric(body) || owed.isConstant(body.typed()))
-                && (!duties.leadTo(certain, presents) || body.typed().mayRunOther(owed.call(), any -> true));
+        List<EpochRequirements.Requirement> certain =
+                required.requirements().stream().filter(each -> !each.isOptional()).toList();
+        boolean mayBeForOther = (required.isGeneric(body) || required.isConstant(body.typed()))
+                && (!requirements.leadTo(certain, presents) || body.typed().mayRunOther(required.call(), any -> true));
         boolean isOther =
-                owed.source().isForeign() || UntracedEpoch.isOther(new Mention(member, owed.argument()), model);
+                required.source().isForeign() || UntracedEpoch.isOther(new Mention(member, required.argument()), model);
         return Optional.of(
-                isOther && !mayBeForOther && !body.place().claims() ? owed.source() : new Provenance.Unknown());
+                isOther && !mayBeForOther && !body.place().claims() ? required.source() : new Provenance.Unknown());
     }
 
     /** A method that does not present its epoch may still store it, for other code to present. */
-    private boolean mayStore(EpochDuties.Slot marked) {
+    private boolean mayStore(EpochRequirements.MethodParameter marked) {
         boolean isUnused = marked.method().hasBody()
                 && model.graph()
                         .body(marked.method())
                         .syntax()
-                        .uses(marked.parameter())
+                        .uses(marked.declaration())
                         .isEmpty();
         return !isUnused && !presented.isReaper(model.callee(marked.method()), marked.position());
     }
@@ -98,7 +98,7 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
                 && !model.graph().body(member).syntax().isReassigned(value)
                 && !model.graph().callers(member).isEmpty()
                 && !EntryPoints.of(model.graph()).isCalledByFramework(member)
-                && !EpochDuties.of(model.graph().module()).hasUncheckedCallers(member);
+                && !EpochRequirements.of(model.graph().module()).hasUncheckedCallers(member);
     }
 
     /**
@@ -115,12 +115,12 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
         });
         Optional<Member> member = body.place().member();
         if (member.isPresent() && !body.place().epochs().isEmpty()) {
-            EpochDuties.of(body.module()).marks(member.get()).forEach(each -> checkCallers(body, each.slot()));
+            EpochRequirements.of(body.module()).marks(member.get()).forEach(each -> checkCallers(body, each.parameter()));
         }
     }
 
     private void checkUnknownReceiver(MethodState body, Expression call) {
-        for (Member target : EpochDuties.of(body.module()).named(Trees.methodOf(call))) {
+        for (Member target : EpochRequirements.of(body.module()).named(Trees.methodOf(call))) {
             if (mayRun(body, body.types().syntax().asCall(call), target)) {
                 body.report(
                         Rule.UnverifiableEpoch,
@@ -164,7 +164,7 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
                                 || holds(each, className));
     }
 
-    private void checkCallers(MethodState body, EpochDuties.Slot marked) {
+    private void checkCallers(MethodState body, EpochRequirements.MethodParameter marked) {
         Member member = marked.method();
         CallGraph graph = model.graph();
         boolean isCalledByContainer = member.isConstructor()
@@ -172,30 +172,30 @@ public record EpochDutyCheck(TransactionModel model, PresentedEpochs presented, 
                         && graph.callers(member).isEmpty()
                 : FrameworkCalls.of(graph).isListener(member)
                         || graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean);
-        if (isCalledByContainer || EpochDuties.of(body.module()).hasUncheckedCallers(member)) {
-            body.problems().add(Problem.hasUncheckedCallers(marked.parameter()));
+        if (isCalledByContainer || EpochRequirements.of(body.module()).hasUncheckedCallers(member)) {
+            body.problems().add(Problem.hasUncheckedCallers(marked.declaration()));
         }
         // A module that is judged in another program, or not at all, may not have seen this implementation.
-        for (Member caller : EpochDuties.of(body.module()).callers()) {
+        for (Member caller : EpochRequirements.of(body.module()).callers()) {
             if (contexts.isChecked(caller) || !callsInto(graph.body(caller), marked)) {
                 continue;
             }
             MethodState calling =
                     new EpochResults(body.module()).evaluate(caller, Set.of()).body();
-            for (MethodState.Owed owed : calling.owed()) {
-                origin(calling, owed, marked::equals)
+            for (MethodState.RequiredEpoch required : calling.requiredEpochs()) {
+                origin(calling, required, marked::equals)
                         .map(source -> source instanceof Provenance.Other other
                                 ? new Provenance.Other(other.what() + " in " + PathMessages.name(caller))
                                 : source)
                         .ifPresent(source -> body.passEpoch(
-                                member.method().name(), marked.parameter().span(), source));
+                                member.method().name(), marked.declaration().span(), source));
             }
         }
     }
 
-    private boolean callsInto(TypedBody caller, EpochDuties.Slot marked) {
-        EpochDuties duties = EpochDuties.of(model.graph().module());
+    private boolean callsInto(TypedBody caller, EpochRequirements.MethodParameter marked) {
+        EpochRequirements requirements = EpochRequirements.of(model.graph().module());
         return caller.syntax().calls().stream()
-                .anyMatch(call -> duties.leadTo(duties.at(caller, call), marked::equals));
+                .anyMatch(call -> requirements.leadTo(requirements.at(caller, call), marked::equals));
     }
 }
