@@ -162,13 +162,15 @@ public final class EpochRequirements {
         Worklist<Requirement> pending = Worklist.of(requirements);
         for (Requirement requirement : pending) {
             Member method = requirement.parameter().method();
-            if (marks(method).stream().anyMatch(each -> each.parameter().equals(requirement.parameter())) && wanted.test(requirement.parameter())) {
+            if (marks(method).stream().anyMatch(each -> each.parameter().equals(requirement.parameter()))
+                    && wanted.test(requirement.parameter())) {
                 return true;
             }
             // A call may have made a requirement optional that its method does not ask for as such.
             for (boolean isOptional : List.of(false, true)) {
                 handedOn.getOrDefault(method, Map.of())
-                        .getOrDefault(new Requirement(requirement.parameter(), requirement.receiver(), isOptional), Set.of())
+                        .getOrDefault(
+                                new Requirement(requirement.parameter(), requirement.receiver(), isOptional), Set.of())
                         .forEach(pending::add);
             }
         }
@@ -190,7 +192,8 @@ public final class EpochRequirements {
                         .distinct()
                         .filter(position ->
                                 !Names.isToken(callee(method).parameterTypes().get(position)))
-                        .map(position -> new Requirement(new MethodParameter(method, position), method.className(), false))
+                        .map(position ->
+                                new Requirement(new MethodParameter(method, position), method.className(), false))
                         .toList());
     }
 
@@ -205,15 +208,19 @@ public final class EpochRequirements {
         for (Requirement requirement : at(body, call)) {
             callers.add(caller);
             // A template method requires the epoch only in the subclass that has the mark.
-            String receiver = Trees.isThis(body.receiver(call)) && module.isSubtype(requirement.receiver(), caller.className())
-                    ? requirement.receiver()
-                    : caller.className();
+            String receiver =
+                    Trees.isThis(body.receiver(call)) && module.isSubtype(requirement.receiver(), caller.className())
+                            ? requirement.receiver()
+                            : caller.className();
             for (int position : parameters.computeIfAbsent(requirement.position(), key -> passedOn(body, call, key))) {
                 handedOn.computeIfAbsent(caller, key -> new LinkedHashMap<>())
-                        .computeIfAbsent(new Requirement(new MethodParameter(caller, position), receiver, requirement.isOptional()), key -> {
-                            index(caller, pending);
-                            return new LinkedHashSet<>();
-                        })
+                        .computeIfAbsent(
+                                new Requirement(
+                                        new MethodParameter(caller, position), receiver, requirement.isOptional()),
+                                key -> {
+                                    index(caller, pending);
+                                    return new LinkedHashSet<>();
+                                })
                         .add(requirement);
             }
         }

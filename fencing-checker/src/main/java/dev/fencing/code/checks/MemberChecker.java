@@ -2,10 +2,10 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.checks.claims.CarriedEpochs;
 import dev.fencing.code.checks.claims.ClaimMethodCheck;
-import dev.fencing.code.checks.claims.RequiredEpochCheck;
 import dev.fencing.code.checks.claims.FetchedClaimCheck;
 import dev.fencing.code.checks.claims.KnownWork;
 import dev.fencing.code.checks.claims.PresentedEpochs;
+import dev.fencing.code.checks.claims.RequiredEpochCheck;
 import dev.fencing.code.checks.claims.SharedClaimCheck;
 import dev.fencing.code.checks.entities.EntityCheck;
 import dev.fencing.code.checks.entities.JobFence;

@@ -127,8 +127,10 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Records the arguments that are epochs only to an implementation, or to a method further on. */
     void recordRequired(Expression.Call call, IntFunction<Value> values) {
-        Map<Integer, List<EpochRequirements.Requirement>> byPosition = EpochRequirements.of(body.module()).at(body.typed(), call).stream()
-                .collect(Collectors.groupingBy(EpochRequirements.Requirement::position, TreeMap::new, Collectors.toList()));
+        Map<Integer, List<EpochRequirements.Requirement>> byPosition =
+                EpochRequirements.of(body.module()).at(body.typed(), call).stream()
+                        .collect(Collectors.groupingBy(
+                                EpochRequirements.Requirement::position, TreeMap::new, Collectors.toList()));
         byPosition.forEach((position, requirements) -> {
             for (Expression argument : body.typed().operands(call, position, false)) {
                 Value value = values.apply(position);

@@ -67,7 +67,7 @@ final class Rejection {
     /** Whether code mentions the result of any write. */
     Predicate<Span> related = code -> false;
 
-    RowSearches searches = RowSearches.NONE;
+    DeletedRows deletedRows = DeletedRows.NONE;
 
     /** What the code does with the result instead of testing it. */
     final Set<Mistake> mistakes = EnumSet.of(Mistake.UNUSED);

@@ -140,7 +140,7 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
         } else if (instruction instanceof Instruction.Branch branch) {
             Fact condition = evaluator.evaluate(branch.condition());
             Optional<Boolean> known = path.phase == Phase.NOTICED && condition.dependence() == Dependence.NONE
-                    ? rejection.searches.afterRefusal(rejection.origin, branch.condition())
+                    ? rejection.deletedRows.afterRefusal(rejection.origin, branch.condition())
                     : Optional.empty();
             // Looking for the row only rules out the branch for a missing one. It is no reaction to the refusal.
             return known.map(holds -> List.of(holds ? Kind.TRUE : Kind.FALSE))

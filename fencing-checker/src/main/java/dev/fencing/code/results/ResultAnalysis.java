@@ -85,18 +85,18 @@ public final class ResultAnalysis {
     }
 
     public static ResultAnalysis of(Statement body, CallFacts calls) {
-        return of(body, calls, RowSearches.NONE);
+        return of(body, calls, DeletedRows.NONE);
     }
 
     /** The same, but lets the body go on once it has found that a row is missing. */
-    public static ResultAnalysis of(Statement body, CallFacts calls, RowSearches searches) {
+    public static ResultAnalysis of(Statement body, CallFacts calls, DeletedRows deletedRows) {
         ResultAnalysis analysis = new ResultAnalysis(body, calls);
         Set<Span> writes = Trees.find(body, Expression.class)
                 .filter(call -> calls.summary(call).result().isPresent())
                 .map(Expression::span)
                 .collect(Collectors.toSet());
         Predicate<Span> related = writes.isEmpty() ? code -> false : new Taint(body, Set.of(), writes)::reaches;
-        Trees.forEachExpression(body, call -> analysis.write(call, related, searches));
+        Trees.forEachExpression(body, call -> analysis.write(call, related, deletedRows));
         // Inner handlers come first, because outer ones receive what they rethrow.
         Map<Integer, Runnable> handlers = new TreeMap<>();
         Trees.forEachStatement(body, statement -> {
@@ -179,7 +179,7 @@ public final class ResultAnalysis {
         return new Rejection(body, calls, call, Optional.empty(), "");
     }
 
-    private void write(Expression call, Predicate<Span> related, RowSearches searches) {
+    private void write(Expression call, Predicate<Span> related, DeletedRows deletedRows) {
         RejectionSummary callee = calls.summary(call);
         callee.thrown().forEach(type -> thrown.add(new Rejection.Thrown(call.span(), type)));
         if (callee.result().isEmpty() && !callee.hides()) {
@@ -187,7 +187,7 @@ public final class ResultAnalysis {
         }
         Rejection rejection = rejectionAt(call.span());
         rejection.related = related;
-        rejection.searches = searches;
+        rejection.deletedRows = deletedRows;
         follow(rejection);
         String name = Trees.methodOf(call);
         if (rejection.continues) {

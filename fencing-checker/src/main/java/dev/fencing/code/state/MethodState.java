@@ -54,7 +54,11 @@ public final class MethodState {
     public record Handed(Callee to, int position, Span at, Provenance source) {}
 
     /** An argument that must be the claim's epoch, although the method that the call names does not mark it. */
-    public record RequiredEpoch(Expression.Call call, Expression argument, List<EpochRequirements.Requirement> requirements, Provenance source) {
+    public record RequiredEpoch(
+            Expression.Call call,
+            Expression argument,
+            List<EpochRequirements.Requirement> requirements,
+            Provenance source) {
         /** Whether the declared parameter has a type variable, so that the argument need not be a number at all. */
         public boolean isGeneric(MethodState in) {
             return in.callees().of(call).stream()

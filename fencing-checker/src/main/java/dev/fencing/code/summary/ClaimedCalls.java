@@ -40,8 +40,8 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
         Expression.Call call = typed.syntax().asCall(code);
         Optional<String> job = passedJob(call);
         // A constant is meant for an implementation that needs no epoch, or else it is reported itself.
-        boolean passesConstant =
-                body.requiredEpochs().stream().anyMatch(each -> each.call().span().equals(call.span()) && each.isConstant(typed));
+        boolean passesConstant = body.requiredEpochs().stream()
+                .anyMatch(each -> each.call().span().equals(call.span()) && each.isConstant(typed));
         if (passesConstant || (job.isEmpty() && !graph().isApplication(typed.owner(call)))) {
             return Stream.empty();
         }

@@ -150,7 +150,8 @@ final class Exports {
     }
 
     private boolean requiresEpoch(Member method) {
-        Set<Member> requiring = EpochRequirements.of(module).named(method.method().name());
+        Set<Member> requiring =
+                EpochRequirements.of(module).named(method.method().name());
         return !requiring.isEmpty()
                 && module.methods().namedBodies(module.methods().callee(method)).stream()
                         .anyMatch(requiring::contains);

@@ -17,11 +17,11 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.results.CallFacts;
+import dev.fencing.code.results.DeletedRows;
 import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.ParameterSummary;
 import dev.fencing.code.results.RejectionSummary;
 import dev.fencing.code.results.ResultAnalysis;
-import dev.fencing.code.results.RowSearches;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -101,12 +101,12 @@ public final class MethodSummaries {
         return assigned.computeIfAbsent(table, key -> Budget.separately(() -> assignedByJobs.apply(this, table)));
     }
 
-    public RowSearches searchesIn(MethodState body) {
-        return new RowLookups(rowsOfCalls(), body);
+    public DeletedRows deletedRowsIn(MethodState body) {
+        return new DeletedRowLookup(rowOfCall(), body);
     }
 
-    public CallRows rowsOfCalls() {
-        return new CallRows(CallGraph.of(module), this, declaredUses);
+    public RowOfCall rowOfCall() {
+        return new RowOfCall(CallGraph.of(module), this, declaredUses);
     }
 
     /** Whether the callee works under its caller's claim, rather than under none or under its own. */
@@ -153,7 +153,7 @@ public final class MethodSummaries {
         if (body == null) {
             return withoutBody(callee, receiver, declared);
         }
-        RejectionSummary derived = ResultAnalysis.of(body.code().get(0), facts(body, receiver), searchesIn(body))
+        RejectionSummary derived = ResultAnalysis.of(body.code().get(0), facts(body, receiver), deletedRowsIn(body))
                 .summary();
         boolean unseen = callee.isFencedWrite()
                 && derived.equals(RejectionSummary.NONE)

@@ -25,7 +25,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.SelectedRows;
+import dev.fencing.rule.check.RowOfStatement;
 import dev.fencing.rule.fix.Repeats;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.table.Declarations;
@@ -126,7 +126,7 @@ public final class PredicateAdvice {
             return written.write() instanceof Write.Delete ? Expected.ANY : Expected.UNKNOWN;
         }
         Set<String> columns = new HashSet<>(
-                SelectedRows.of(update).map(rows -> rows.values().keySet()).orElse(Set.of()));
+                RowOfStatement.of(update).map(rows -> rows.values().keySet()).orElse(Set.of()));
         update.assignments().forEach(each -> columns.remove(each.column()));
         FencedEntities entities = new FencedEntities(graph.module(), declarations);
         List<Attribute> key = entities.all().stream()

@@ -13,13 +13,13 @@ import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.summary.CallRows;
 import dev.fencing.code.summary.KeyValue;
+import dev.fencing.code.summary.RowOfCall;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.check.SelectedRows;
+import dev.fencing.rule.check.RowOfStatement;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -124,8 +124,8 @@ final class WrittenRows {
     }
 
     private Rows ofStatement(TypedBody body, SqlUse use, ParsedSql sql, Write write) {
-        Optional<SelectedRows> selected =
-                write instanceof Write.Insert insert ? SelectedRows.ofInsert(insert) : SelectedRows.of(write);
+        Optional<RowOfStatement> selected =
+                write instanceof Write.Insert insert ? RowOfStatement.ofInsert(insert) : RowOfStatement.of(write);
         if (selected.isEmpty()) {
             return UNKNOWN;
         }
@@ -134,8 +134,8 @@ final class WrittenRows {
         if (write instanceof Write.Update update) {
             update.assignments().forEach(each -> values.remove(each.column()));
         }
-        SelectedRows rows = new SelectedRows(selected.get().table(), values);
-        CallRows.Row row = writes.summaries().rowsOfCalls().selected(body.member(), use, sql, rows);
+        RowOfStatement rows = new RowOfStatement(selected.get().table(), values);
+        RowOfCall.Row row = writes.summaries().rowOfCall().selected(body.member(), use, sql, rows);
         Map<String, KeyValue> key = new HashMap<>();
         row.key()
                 .forEach((column, value) ->

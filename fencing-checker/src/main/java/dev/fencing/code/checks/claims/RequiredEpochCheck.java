@@ -57,7 +57,8 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
         return arguments.stream().anyMatch(each -> each.at().equals(at) && each.source() instanceof Provenance.Other);
     }
 
-    private Optional<Provenance> origin(MethodState body, MethodState.RequiredEpoch required, Predicate<EpochRequirements.MethodParameter> wanted) {
+    private Optional<Provenance> origin(
+            MethodState body, MethodState.RequiredEpoch required, Predicate<EpochRequirements.MethodParameter> wanted) {
         Member member = body.types().member();
         if (body.types().syntax().sources().ends(required.argument()).stream()
                 .allMatch(end -> isLeftToCallers(member, end))) {
@@ -71,8 +72,9 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
                     : Optional.empty();
         }
         // Code passes 0 to an implementation that needs no epoch.
-        List<EpochRequirements.Requirement> certain =
-                required.requirements().stream().filter(each -> !each.isOptional()).toList();
+        List<EpochRequirements.Requirement> certain = required.requirements().stream()
+                .filter(each -> !each.isOptional())
+                .toList();
         boolean mayBeForOther = (required.isGeneric(body) || required.isConstant(body.typed()))
                 && (!requirements.leadTo(certain, presents) || body.typed().mayRunOther(required.call(), any -> true));
         boolean isOther =
@@ -115,7 +117,9 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
         });
         Optional<Member> member = body.place().member();
         if (member.isPresent() && !body.place().epochs().isEmpty()) {
-            EpochRequirements.of(body.module()).marks(member.get()).forEach(each -> checkCallers(body, each.parameter()));
+            EpochRequirements.of(body.module())
+                    .marks(member.get())
+                    .forEach(each -> checkCallers(body, each.parameter()));
         }
     }
 

@@ -69,7 +69,7 @@ public final class TestedWriteCheck {
     }
 
     ResultAnalysis analyse(MethodState body, Statement code, BodyCalls calls) {
-        return ResultAnalysis.of(code, calls, summaries.searchesIn(body));
+        return ResultAnalysis.of(code, calls, summaries.deletedRowsIn(body));
     }
 
     List<Problem> check(MethodState body, ResultAnalysis analysis, BodyCalls calls) {

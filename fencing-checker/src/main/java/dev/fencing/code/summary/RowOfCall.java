@@ -22,7 +22,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.rule.check.SelectedRows;
+import dev.fencing.rule.check.RowOfStatement;
 import dev.fencing.rule.check.StatementRole;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
@@ -37,10 +37,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds the row that a call writes or looks for. It binds the calling method's variables to the {@link SelectedRows} of
- * the statement, so that {@link RowLookups} can compare the rows of two calls.
+ * Finds the row that a call writes or looks for. It binds the calling method's variables to the {@link RowOfStatement}
+ * of the statement, so that {@link DeletedRowLookup} can compare the rows of two calls.
  */
-public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Callee, List<SqlUse>> declared) {
+public record RowOfCall(CallGraph graph, MethodSummaries summaries, Function<Callee, List<SqlUse>> declared) {
 
     /** The rows of a table with these values. A value that is not known is empty. */
     public record Row(TableName table, Map<String, Optional<KeyValue>> key) {
@@ -64,7 +64,7 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
     private record Bound(Member member, SqlUse use, ParsedSql sql) {}
 
     /** Returns the values by which one of a method's own statements selects its rows. */
-    public Row selected(Member member, SqlUse use, ParsedSql sql, SelectedRows rows) {
+    public Row selected(Member member, SqlUse use, ParsedSql sql, RowOfStatement rows) {
         return row(rows, new Bound(member, use, sql));
     }
 
@@ -130,13 +130,13 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
 
     private Optional<Row> written(Bound statement) {
         return only(statement.sql().writes())
-                .flatMap(SelectedRows::of)
+                .flatMap(RowOfStatement::of)
                 .map(rows -> row(rows, statement))
                 .filter(row -> epochColumn(row).isPresent());
     }
 
     private Optional<Lookup> lookedUp(Bound query, Function<ClaimOutput, NoRow> otherwise) {
-        return SelectedRows.lookup(query.sql()).flatMap(lookup -> {
+        return RowOfStatement.lookup(query.sql()).flatMap(lookup -> {
             Optional<Entity> entity = entity(lookup.rows(), query);
             Row row = row(lookup.rows(), query);
             // A NULL in any other column could look like a missing row.
@@ -185,7 +185,7 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
         return table(entity.get()).map(table -> new Lookup(new Row(table, key), exists ? NoRow.FALSE : NoRow.EMPTY));
     }
 
-    private Row row(SelectedRows rows, Bound statement) {
+    private Row row(RowOfStatement rows, Bound statement) {
         Optional<Entity> entity = entity(rows, statement);
         Map<String, Optional<KeyValue>> key = new HashMap<>();
         rows.values().forEach((name, term) -> key.put(column(entity, name), value(term, statement)));
@@ -198,7 +198,7 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
         }
         Member member = statement.member();
         TypedBody body = graph.body(member);
-        StatementRole.Bind bind = SelectedRows.bind(statement.sql(), parameter);
+        StatementRole.Bind bind = RowOfStatement.bind(statement.sql(), parameter);
         Optional<SqlUse.Bound> bound =
                 statement.use().bound(bind.name(), bind.ordinal(), Placeholders.in(statement.sql()));
         // An array, a map or a bean binds several values at one place, so only a single value counts.
@@ -235,7 +235,7 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
         return new ClaimValues(body).executedBy(call);
     }
 
-    private Optional<Entity> entity(SelectedRows rows, Bound statement) {
+    private Optional<Entity> entity(RowOfStatement rows, Bound statement) {
         return statement.use().language() == Operation.Language.ENTITIES
                 ? only(Entities.of(graph.module()).all().stream()
                         .filter(each ->
@@ -291,7 +291,7 @@ public record CallRows(CallGraph graph, MethodSummaries summaries, Function<Call
         return only(uses)
                 .flatMap(use -> only(Expansion.of(use.text()))
                         .flatMap(text -> MapperScripts.of(text, use.language()))
-                        .flatMap(CallRows::only)
+                        .flatMap(RowOfCall::only)
                         .map(text -> new Bound(member, use, graph.module().sql().parse(text.atUse()))));
     }
 

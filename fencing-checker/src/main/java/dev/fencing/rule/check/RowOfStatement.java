@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
  *
  * @param values the parameter or literal that each column must equal
  */
-public record SelectedRows(TableName table, Map<String, Term> values) {
+public record RowOfStatement(TableName table, Map<String, Term> values) {
 
     private static final Pattern CONFLICT = Pattern.compile("\\bon\\s++conflict\\s*+\\(([\\w\\s,]++)\\)");
 
@@ -40,17 +40,17 @@ public record SelectedRows(TableName table, Map<String, Term> values) {
      * @param output whether it returns those rows, or one row with a count or a flag
      * @param column its first column, unless it returns whole rows or a constant
      */
-    public record Lookup(SelectedRows rows, ClaimOutput output, Optional<String> column) {}
+    public record Lookup(RowOfStatement rows, ClaimOutput output, Optional<String> column) {}
 
     /** For an update or delete, which may have further conditions. */
-    public static Optional<SelectedRows> of(Write write) {
+    public static Optional<RowOfStatement> of(Write write) {
         if (!(write instanceof Write.UpdateOrDelete change)
                 || !change.others().isEmpty()
                 || write.at().has(TokenKind.HOLE)) {
             return Optional.empty();
         }
         return Target.tableOf(write)
-                .map(table -> new SelectedRows(
+                .map(table -> new RowOfStatement(
                         table,
                         JobRowCheck.required(
                                 change.target().alias().orElse(table.name()),
@@ -58,7 +58,7 @@ public record SelectedRows(TableName table, Map<String, Term> values) {
     }
 
     /** For an insert of one row. An upsert selects its row only by the columns that its {@code ON CONFLICT} names. */
-    public static Optional<SelectedRows> ofInsert(Write.Insert insert) {
+    public static Optional<RowOfStatement> ofInsert(Write.Insert insert) {
         if (InsertProof.rows(insert.source()).filter(rows -> rows.size() == 1).isEmpty()) {
             return Optional.empty();
         }
@@ -67,7 +67,7 @@ public record SelectedRows(TableName table, Map<String, Term> values) {
             Matcher key = CONFLICT.matcher(insert.at().asWritten().toLowerCase(Locale.ROOT));
             values.keySet().retainAll(key.find() ? List.of(key.group(1).split("[\\s,]+", -1)) : List.of());
         }
-        return Target.tableOf(insert).map(table -> new SelectedRows(table, values));
+        return Target.tableOf(insert).map(table -> new RowOfStatement(table, values));
     }
 
     /** Returns the name and the position of a parameter. */
@@ -89,8 +89,8 @@ public record SelectedRows(TableName table, Map<String, Term> values) {
         }
         return Query.inExists(select.items().get(0).value())
                 .flatMap(Query::plainSelect)
-                .filter(SelectedRows::returnsAnyMatch)
-                .flatMap(SelectedRows::lookup)
+                .filter(RowOfStatement::returnsAnyMatch)
+                .flatMap(RowOfStatement::lookup)
                 .map(inner -> new Lookup(inner.rows(), ClaimOutput.ROW_WITH_COUNT, Optional.empty()));
     }
 
@@ -121,7 +121,7 @@ public record SelectedRows(TableName table, Map<String, Term> values) {
         return source.table()
                 .flatMap(name -> TableName.parse(name.tokens().asWritten()))
                 .map(table -> new Lookup(
-                        new SelectedRows(table, values),
+                        new RowOfStatement(table, values),
                         counts ? ClaimOutput.ROW_WITH_COUNT : ClaimOutput.FOUND_ROWS,
                         column));
     }

@@ -4,14 +4,14 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.results.RowSearches;
+import dev.fencing.code.results.DeletedRows;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
-import dev.fencing.rule.check.SelectedRows;
+import dev.fencing.rule.check.RowOfStatement;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -28,9 +28,9 @@ import java.util.Set;
  * <p>A row that has refused a write exists. A later query finds it if it requires nothing but some of the write's own
  * equalities, on columns that no job changes. So the other branch is that of a deleted row.
  *
- * <p>{@link SelectedRows} reads the equalities from the SQL, and {@link CallRows} puts the Java values into them.
+ * <p>{@link RowOfStatement} reads the equalities from the SQL, and {@link RowOfCall} puts the Java values into them.
  */
-record RowLookups(CallRows rows, MethodState body) implements RowSearches {
+record DeletedRowLookup(RowOfCall rows, MethodState body) implements DeletedRows {
 
     /** What an expression is if the row exists. */
     private enum Value {
@@ -51,7 +51,7 @@ record RowLookups(CallRows rows, MethodState body) implements RowSearches {
         }
     }
 
-    private record Found(CallRows.Row row, Expression.Call query, Value value) {
+    private record Found(RowOfCall.Row row, Expression.Call query, Value value) {
         Found giving(Value other) {
             return new Found(row, query, other);
         }
@@ -175,10 +175,10 @@ record RowLookups(CallRows rows, MethodState body) implements RowSearches {
     private Optional<Found> result(Member helper, Set<Member> callers) {
         Set<Member> active = new HashSet<>(callers);
         active.add(helper);
-        return CallRows.only(rows.graph().body(helper).syntax().results(helper.method()))
+        return RowOfCall.only(rows.graph().body(helper).syntax().results(helper.method()))
                 .flatMap(result -> rows.summaries()
                         .body(rows.graph().module().methods().callee(helper))
-                        .flatMap(callee -> new RowLookups(rows, callee).evaluate(result, active)));
+                        .flatMap(callee -> new DeletedRowLookup(rows, callee).evaluate(result, active)));
     }
 
     private static Value withRow(NoRow without) {
