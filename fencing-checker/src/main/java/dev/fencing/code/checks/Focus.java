@@ -1,6 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.resolve.Member;
@@ -32,8 +31,7 @@ public record Focus(List<Member> members, Set<String> selfContained, Set<String>
         }
         Links links = model.links();
         Set<Member> callers = links.above(members.stream());
-        Set<Member> onPaths = Worklist.closure(
-                List.copyOf(callers), next -> links.from(next).stream().map(Links.Link::callee));
+        Set<Member> onPaths = links.below(callers);
         Set<String> skipped = new HashSet<>(selfContained);
         callers.forEach(each -> skipped.remove(pathOf(each)));
         onPaths.stream()

@@ -12,7 +12,6 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -76,11 +75,10 @@ public record SecondCallers(CallGraph graph) {
                 .filter(type -> !graph.isApplication(type) && !type.equals(Names.OBJECT))
                 .flatMap(type -> {
                     // The JDK is known even without a class path, where the types of java.lang are unqualified.
-                    String qualified = type.contains(".") ? type : "java.lang." + type;
-                    if (PlatformClasses.instanceMethods(qualified)
-                            .orElse(Set.of())
-                            .contains(name)) {
-                        return inJdk(qualified, name);
+                    List<List<StaticType>> inJdk =
+                            PlatformClasses.parameters(type.contains(".") ? type : "java.lang." + type, name);
+                    if (!inJdk.isEmpty()) {
+                        return inJdk.stream();
                     }
                     return module
                             .outside()
@@ -88,20 +86,6 @@ public record SecondCallers(CallGraph graph) {
                             .stream()
                             .map(module.methods()::parameters);
                 });
-    }
-
-    private static Stream<List<StaticType>> inJdk(String type, String method) {
-        try {
-            return Stream.of(Class.forName(type, false, ClassLoader.getPlatformClassLoader())
-                            .getMethods())
-                    .filter(each -> each.getName().equals(method))
-                    .map(each -> Stream.of(each.getParameterTypes())
-                            .map(parameter ->
-                                    StaticType.of(parameter.getTypeName().replace('$', '.')))
-                            .toList());
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private boolean mayHave(Member member, List<StaticType> erased) {

@@ -1,7 +1,6 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.WrittenRows.Rows;
 import dev.fencing.code.checks.file.MethodWrites;
@@ -99,10 +98,7 @@ public final class LeaseKeys {
     /** A null in a name fails the call, but the method may be written to ignore a message without a key. */
     private boolean expectsNull(Member member, String key) {
         List<String> steps = List.of(key.split("\\.", -1));
-        return Worklist.closure(
-                        List.of(member),
-                        each -> Links.of(graph).from(each).stream().map(Links.Link::callee))
-                .stream()
+        return Links.of(graph).below(List.of(member)).stream()
                 .map(each -> graph.body(each).syntax())
                 .flatMap(syntax -> syntax.expressions().stream()
                         .flatMap(LeaseKeys::testedForNull)

@@ -1,7 +1,6 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.MethodWrites;
@@ -221,14 +220,9 @@ public final class PredicateAdvice {
     private List<Written> reached(Member method) {
         return reached.computeIfAbsent(
                 method,
-                key ->
-                        Worklist.closure(
-                                        List.of(method),
-                                        each -> Links.of(graph).from(each).stream()
-                                                .map(Links.Link::callee))
-                                .stream()
-                                .flatMap(each -> own(each).stream())
-                                .toList());
+                key -> Links.of(graph).below(List.of(method)).stream()
+                        .flatMap(each -> own(each).stream())
+                        .toList());
     }
 
     private List<Written> own(Member method) {

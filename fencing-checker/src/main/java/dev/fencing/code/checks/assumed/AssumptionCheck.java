@@ -1,10 +1,10 @@
 package dev.fencing.code.checks.assumed;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.assumptions.Assumption;
 import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.resolve.Member;
@@ -81,11 +81,11 @@ public final class AssumptionCheck {
         Stream<Span> own = calls.stream()
                 .flatMap(call -> Stream.concat(Stream.of(call), syntax.ingredients(call)))
                 .map(Expression::span);
-        Set<Member> callees = Worklist.closure(
-                calls.stream()
-                        .flatMap(call -> graph.body(reliance.member()).targets(call).stream())
-                        .toList(),
-                next -> Links.of(graph).from(next).stream().map(Links.Link::callee));
+        TypedBody body = graph.body(reliance.member());
+        Set<Member> callees = Links.of(graph)
+                .below(calls.stream()
+                        .flatMap(call -> body.targets(call).stream())
+                        .toList());
         return Stream.concat(
                 Stream.concat(Stream.of(reliance.at()), own).map(each -> new Position(reliance.member(), each)),
                 callees.stream().map(Position::of));

@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
@@ -195,10 +194,7 @@ public final class ClaimEntityCheck {
         if (!callee.claims()) {
             return false;
         }
-        Set<Member> reached = Worklist.closure(
-                module.methods().bodies(callee),
-                next -> Links.of(graph).from(next).stream().map(Links.Link::callee));
-        return reached.stream()
+        return Links.of(graph).below(module.methods().bodies(callee)).stream()
                 .flatMap(changes::allIn)
                 .flatMap(each -> each.found().stream())
                 .anyMatch(each -> each.role() == RowStatement.Role.CLAIM);

@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.DeclaredSql;
@@ -32,8 +31,7 @@ record SessionWrites(DeclaredSql declared, MethodSummaries summaries) {
                 .toList();
         return areIn(new ClaimValues(body).executedBy(call))
                 || isGenerated(graph.body(caller), body.types().syntax().asCall(call))
-                || Worklist.closure(callees, next -> links.from(next).stream().map(Links.Link::callee)).stream()
-                        .anyMatch(each -> areIn(graph.body(each)));
+                || links.below(callees).stream().anyMatch(each -> areIn(graph.body(each)));
     }
 
     private boolean areIn(TypedBody method) {
