@@ -14,6 +14,14 @@ public interface Dialect {
     /** Returns the dialect's name in options and reports, such as {@code postgresql}, {@code mysql} or {@code auto}. */
     String id();
 
+    /**
+     * Whether the lexer and the splitter apply their later corrections, such as H2's {@code //} comments. Baselines
+     * hash the tokens of the plain dialects, so this is true only for a {@link Reading}. For internal use.
+     */
+    default boolean hasCorrections() {
+        return false;
+    }
+
     /** Whether block comments nest. */
     default boolean nestsComments() {
         return false;
@@ -184,7 +192,7 @@ public interface Dialect {
         return "p_" + name;
     }
 
-    /** Returns the SQL expression for the epoch that is set on the database session; empty if there is none. */
+    /** No longer used, because no fix suggests the epoch of the database session. */
     default Optional<String> sessionEpoch() {
         return Optional.empty();
     }

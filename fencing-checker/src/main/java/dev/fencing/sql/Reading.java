@@ -2,15 +2,12 @@ package dev.fencing.sql;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
  * How one text is read: the dialect of a database, adjusted for the tool that runs the text and for the session's
- * settings.
- *
- * <p>Baselines hash the tokens of the plain dialects. So a correction of the lexer applies only to a reading.
+ * settings. For example, MySQL reads {@code 5--1} as a subtraction, but Spring removes {@code --1} as a comment.
  *
  * @param others the databases that may run the text instead
  * @param stored returns the dialect in which baselines hash the text
@@ -54,14 +51,9 @@ public record Reading(
                 : "as " + id() + ", from the " + basis.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether {@code //} begins a comment that ends with the line. */
-    public boolean slashesBeginComment() {
-        return id().equals("h2");
-    }
-
     @Override
-    public String id() {
-        return database.id();
+    public boolean hasCorrections() {
+        return true;
     }
 
     @Override
@@ -70,13 +62,32 @@ public record Reading(
     }
 
     @Override
-    public boolean hashBeginsComment() {
-        return database.hashBeginsComment();
+    public boolean dashesNeedSpace() {
+        return database.dashesNeedSpace() && !runner.stripsComments();
     }
 
     @Override
-    public boolean dashesNeedSpace() {
-        return database.dashesNeedSpace() && !runner.stripsComments();
+    public boolean selectIntoCreatesTable(boolean inRoutine) {
+        // A script with this syntax is meant for another database than the driver's, and must not lose its write.
+        return database.selectIntoCreatesTable(inRoutine) || (basis == Basis.DRIVER && !inRoutine);
+    }
+
+    @Override
+    public boolean updatesThroughQueries() {
+        // As with SELECT INTO.
+        return database.updatesThroughQueries() || basis == Basis.DRIVER;
+    }
+
+    // The remaining questions are answered by the database alone.
+
+    @Override
+    public String id() {
+        return database.id();
+    }
+
+    @Override
+    public boolean hashBeginsComment() {
+        return database.hashBeginsComment();
     }
 
     @Override
@@ -170,20 +181,8 @@ public record Reading(
     }
 
     @Override
-    public boolean selectIntoCreatesTable(boolean inRoutine) {
-        // A script with this syntax is meant for another database than the driver's, and must not lose its write.
-        return database.selectIntoCreatesTable(inRoutine) || (basis == Basis.DRIVER && !inRoutine);
-    }
-
-    @Override
     public boolean fromExplainsTarget() {
         return database.fromExplainsTarget();
-    }
-
-    @Override
-    public boolean updatesThroughQueries() {
-        // As with SELECT INTO.
-        return database.updatesThroughQueries() || basis == Basis.DRIVER;
     }
 
     @Override
@@ -214,11 +213,6 @@ public record Reading(
     @Override
     public String parameter(String name) {
         return database.parameter(name);
-    }
-
-    @Override
-    public Optional<String> sessionEpoch() {
-        return database.sessionEpoch();
     }
 
     @Override

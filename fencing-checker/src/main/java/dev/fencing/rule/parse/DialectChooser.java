@@ -52,12 +52,9 @@ public final class DialectChooser {
         if (databases.size() > 1) {
             databases.remove(H2.id());
         }
-        this.driver = databases.size() == 1
-                ? databases.stream()
-                        .filter(Dialects.ids()::contains)
-                        .map(Dialects::named)
-                        .findFirst()
-                : Optional.empty();
+        boolean hasOneDialect = databases.size() == 1 && Dialects.ids().containsAll(databases);
+        this.driver =
+                hasOneDialect ? Optional.of(Dialects.named(databases.iterator().next())) : Optional.empty();
     }
 
     /** Returns the reading for a dialect that the caller has chosen. */
@@ -94,34 +91,36 @@ public final class DialectChooser {
         return driver.flatMap(database -> byDriver(text, database, hints)).orElseGet(() -> bySyntax(text, hints));
     }
 
-    private Optional<Reading> byDriver(Candidate text, Dialect database, Set<String> hints) {
+    /** Returns the reading for the driver's database, or nothing if the text is meant for another one. */
+    private static Optional<Reading> byDriver(Candidate text, Dialect database, Set<String> hints) {
         String family = database.id().replace("mariadb", "mysql");
-        if (hints.contains(family) && (hints.size() == 1 || !text.isRejectedBy(database))) {
-            return Optional.of(text.as(
-                    database,
-                    Basis.DRIVER,
-                    hints.stream()
-                            .filter(id -> !id.equals(family))
-                            .map(Dialects::named)
-                            .toList()));
+        if (hints.isEmpty()) {
+            boolean suitsPostgreSql = family.equals("mysql")
+                    && DialectHints.weak(text.sql().chars()).contains("postgresql");
+            if (suitsPostgreSql || text.isRejectedBy(database)) {
+                return Optional.empty();
+            }
+        } else if (!hints.contains(family) || (hints.size() > 1 && text.isRejectedBy(database))) {
+            return Optional.empty();
         }
-        boolean contradicts = !hints.isEmpty()
-                || (family.equals("mysql")
-                        && DialectHints.weak(text.sql().chars()).contains("postgresql"))
-                || text.isRejectedBy(database);
-        return contradicts ? Optional.empty() : Optional.of(text.as(database, Basis.DRIVER, List.of()));
+        // Any other database whose syntax occurs remains possible.
+        List<Dialect> others = hints.stream()
+                .filter(id -> !id.equals(family))
+                .map(Dialects::named)
+                .toList();
+        return Optional.of(text.as(database, Basis.DRIVER, others));
     }
 
     private Reading bySyntax(Candidate text, Set<String> hints) {
         // H2 and SQLite accept much of the syntax of other databases, so they remain possible.
-        List<Dialect> ofDriver = driver
-                .filter(each -> each.equals(H2) || each.id().equals("sqlite"))
-                .stream()
+        List<Dialect> ofDriver = driver.stream()
+                .filter(Set.of(H2, Dialects.named("sqlite"))::contains)
                 .toList();
         if (hints.size() == 1) {
             return text.as(Dialects.named(hints.iterator().next()), Basis.SYNTAX, ofDriver);
         }
         Chars chars = text.sql().chars();
+        // A string such as 'it\'s' ends only with MySQL's escapes.
         if (text.beginning().contains("\\'") && text.isRejectedBy(AUTO) && text.fit(MYSQL) == Fit.GOOD) {
             return text.as(MYSQL, Basis.SYNTAX, POSSIBLE);
         }
@@ -139,7 +138,7 @@ public final class DialectChooser {
                 likely.contains("postgresql") ? ofDriver : POSSIBLE);
     }
 
-    /** A text whose reading is being chosen. It supplies the dialect of its fingerprints only if it has a finding. */
+    /** A text whose reading is being chosen. It looks for the dialect of its fingerprints only on demand. */
     private record Candidate(SqlText sql, Optional<Dialect> stored, ScriptRunner runner) implements Supplier<Dialect> {
 
         Reading as(Dialect database, Basis basis, List<Dialect> others) {

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Finds the writes that another possible database would run, and that the chosen reading misses or sees with other
@@ -74,9 +75,9 @@ final class OtherReadings {
         return writes.getOrDefault(statement, List.of());
     }
 
+    /** Adds the writes of another reading, if the text suits that reading better than {@code tooBad}. */
     private void compare(Reading other, Fit tooBad) {
-
-        if (other.equals(reading) || (other.slashesBeginComment() && !mayDifferOnH2())) {
+        if (other.equals(reading) || (Scanner.hasSlashComments(other) && !mayDifferOnH2())) {
             return;
         }
         Split again = Statements.attempt(text, other, this::nextStart);
@@ -89,14 +90,14 @@ final class OtherReadings {
         }
         for (Statement statement : again.statements()) {
             if (differs(statement.tokens(), other)) {
-                RowChunks.forEach(
-                        statement,
-                        other,
-                        chunk -> WriteFinder.parse(chunk, other)
-                                .writes()
-                                .forEach(write -> add(write, statement.tokens())));
+                forEachWrite(statement, other, write -> add(write, statement.tokens()));
             }
         }
+    }
+
+    private static void forEachWrite(Statement statement, Reading in, Consumer<Write> action) {
+        RowChunks.forEach(
+                statement, in, chunk -> WriteFinder.parse(chunk, in).writes().forEach(action));
     }
 
     /** Where both readings start a statement, they agree up to the next ambiguous syntax. */
@@ -138,10 +139,7 @@ final class OtherReadings {
         int last = statementAt(statement.end() - 1);
         for (int i = parsed.nextClearBit(statementAt(statement.start())); i <= last; i = parsed.nextClearBit(i)) {
             parsed.set(i);
-            RowChunks.forEach(
-                    statements.get(i),
-                    reading,
-                    chunk -> WriteFinder.parse(chunk, reading).writes().forEach(own -> seen.add(seen(own))));
+            forEachWrite(statements.get(i), reading, own -> seen.add(seen(own)));
         }
         if (seen.add(seen(write))) {
             int index = statementAt(write.at().text().equals(text) ? write.at().start() : statement.start());

@@ -47,7 +47,7 @@ public final class SqlParser {
         return forDialect(name, List.of());
     }
 
-    /** The same for a program that has production drivers for these databases. */
+    /** Returns a parser for a dialect option, in a program that has production drivers for these databases. */
     public static SqlParser forDialect(String name, List<String> drivers) {
         return new SqlParser(new DialectChooser(name, drivers)::of);
     }

@@ -101,7 +101,7 @@ public final class DialectHints {
     }
 
     /**
-     * Returns the dialect in which baselines hash a text. Strings and comments count, as when the first were written.
+     * Returns the dialect in which baselines hash a text. As in early releases, hints in strings and comments count.
      */
     public static Dialect stored(Chars text) {
         String prefix = prefix(text);

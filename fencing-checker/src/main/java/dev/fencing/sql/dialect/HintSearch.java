@@ -40,7 +40,7 @@ final class HintSearch {
                     int end = hint.endIfAt(text, at);
                     if (end >= 0 && (code == null || counts(hint, at, code, found))) {
                         found.add(hint.dialect());
-                        if (code == null ? found.size() == 2 : hint.endsSearch()) {
+                        if (code != null && hint.endsSearch()) {
                             return found;
                         }
                         // Hints do not overlap: `jsonb` is a MySQL name, not also a PostgreSQL type.

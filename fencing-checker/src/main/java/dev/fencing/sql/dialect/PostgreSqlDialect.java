@@ -1,7 +1,6 @@
 package dev.fencing.sql.dialect;
 
 import dev.fencing.sql.Dialect;
-import java.util.Optional;
 
 /** PostgreSQL, and scripts for its client psql. */
 final class PostgreSqlDialect implements Dialect {
@@ -34,10 +33,5 @@ final class PostgreSqlDialect implements Dialect {
     @Override
     public ClientCommands clientCommands() {
         return ClientCommands.PSQL;
-    }
-
-    @Override
-    public Optional<String> sessionEpoch() {
-        return Optional.of("current_setting('fencing.epoch')::bigint");
     }
 }

@@ -2,7 +2,6 @@ package dev.fencing.sql.lex;
 
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
 import java.util.regex.Pattern;
@@ -21,10 +20,12 @@ public final class Scanner {
     private static final int MAX_UNCLOSED = 50;
 
     /**
-     * Matches dashes before a remark, as in {@code --the buyer's}. MySQL would take them for minus signs and reject the
-     * statement, so it can only be meant for a tool that strips comments.
+     * Matches dashes directly before prose, as in {@code --the buyer's}. MySQL would take them for minus signs and
+     * reject the statement, so it can only be meant for a tool that strips comments. Prose is a row of dashes, a
+     * character outside ASCII, or a word before an apostrophe, a colon, the end of the line, or another word that is no
+     * keyword.
      */
-    private static final Pattern TIGHT_REMARK = Pattern.compile(
+    private static final Pattern DASHES_BEFORE_PROSE = Pattern.compile(
             "(?i)--(?:--|[^\\x00-\\x7F\\uE000]|(?!(?:CASE|NOT|BINARY)\\b)[a-z]\\w{0,64}+(?:[':]|[ \\t]{1,9}+"
                     + "(?!(?:AND|X?OR|IS|IN|NOT|R?LIKE|REGEXP|BETWEEN|DIV|MOD|WHERE|FROM|AS|THEN|ELSE|END|ORDER|LIMIT)\\b)\\w"
                     + "|[ \\t]{0,9}+(?:\\R|\\z)))");
@@ -156,10 +157,7 @@ public final class Scanner {
                 return;
             } else if (c == '-' && at(1) == '-' && dashesBeginComment()) {
                 position = endOfLine(position);
-            } else if (c == '/'
-                    && at(1) == '/'
-                    && dialect instanceof Reading reading
-                    && reading.slashesBeginComment()) {
+            } else if (c == '/' && at(1) == '/' && hasSlashComments(dialect)) {
                 position = endOfLine(position);
             } else if (c == '#' && (hashBeginsComment || beginsStatement()) && !isPlaceholder()) {
                 position = endOfLine(position);
@@ -178,17 +176,25 @@ public final class Scanner {
         }
     }
 
+    /** Whether {@code //} begins a comment that ends with the line. */
+    public static boolean hasSlashComments(Dialect dialect) {
+        return dialect.hasCorrections() && dialect.id().equals("h2");
+    }
+
     /** A parameter of MyBatis is no comment, even if it goes on in the next line. */
     private boolean isPlaceholder() {
-        return placeholders.end(position) >= 0 || (at(1) == '{' && dialect instanceof Reading);
+        return placeholders.end(position) >= 0 || (at(1) == '{' && dialect.hasCorrections());
     }
 
     private boolean dashesBeginComment() {
         return !dashesNeedSpace
                 || isBlankOrEnd(2)
                 || beginsStatement()
-                || (dialect instanceof Reading
-                        && TIGHT_REMARK.matcher(text).region(position, limit).lookingAt());
+                || (dialect.hasCorrections()
+                        && DASHES_BEFORE_PROSE
+                                .matcher(text)
+                                .region(position, limit)
+                                .lookingAt());
     }
 
     /**

@@ -25,7 +25,7 @@ final class Ambiguities {
         this.dialect = dialect;
     }
 
-    Split of(List<Statement> statements) {
+    Split toSplit(List<Statement> statements) {
         return new Split(statements, fit, offsets);
     }
 
@@ -80,6 +80,7 @@ final class Ambiguities {
             } else if (c == '#' && isParameter(i)) {
                 note(i, Fit.REJECTED);
             } else if (c == '#' && next == '>') {
+                // This is more likely PostgreSQL's JSON operator than a comment.
                 note(i, Fit.DOUBTFUL);
             } else if (c == '#' || (c == '-' && next == '-' && charAt(i + 2) > ' ' && charAt(i + 2) != '-')) {
                 offsets.set(i);
@@ -100,6 +101,7 @@ final class Ambiguities {
         if (first == '"' && expectsName && dialect.doubleQuotesAreStrings()) {
             note(at.start, Fit.REJECTED);
         } else if (Character.isLetter(charAt(at.end))) {
+            // The quote has probably ended too early, as in 'it\'s' without escapes.
             note(at.start, Fit.DOUBTFUL);
         } else if (first == '$' || first == '[' || hasEscapedQuote(at)) {
             offsets.set(at.start);
@@ -121,13 +123,13 @@ final class Ambiguities {
             return;
         }
         char next = charAt(at.start + 1);
-        if (c == '`'
-                || (c == '['
-                        && (dialect.hashBeginsComment()
-                                || expectsName
-                                || afterFrom
-                                || charAt(Math.max(0, at.start - 1)) == '.'))
-                || (c == '\\' && (next == '\'' || next == '"'))) {
+        // Brackets around a name, as in FROM [order], are SQL Server's. MySQL has no brackets at all.
+        boolean isForeignBracket = c == '['
+                && (dialect.hashBeginsComment()
+                        || expectsName
+                        || afterFrom
+                        || charAt(Math.max(0, at.start - 1)) == '.');
+        if (c == '`' || isForeignBracket || (c == '\\' && (next == '\'' || next == '"'))) {
             note(at.start, Fit.REJECTED);
         } else if (at.isSymbol('#') || ((c == '/' || c == '*') && next == '/')) {
             note(at.start, Fit.DOUBTFUL);

@@ -21,13 +21,13 @@ final class BackslashSetting {
     private static final Pattern TRANSACTION_END = Pattern.compile("(?i)COMMIT|END|ROLLBACK(?!\\s++TO)");
 
     private final Reading initial;
-    private boolean inSession;
+    private boolean escapesInSession;
     private boolean escapes;
 
     BackslashSetting(Reading initial) {
         this.initial = initial;
         this.escapes = initial.backslashEscapes();
-        this.inSession = escapes;
+        this.escapesInSession = escapes;
     }
 
     /** Returns the reading for the rest of the script, if the statement between the offsets changes it. */
@@ -46,10 +46,11 @@ final class BackslashSetting {
     private void onPostgreSql(String statement) {
         Matcher setting = POSTGRESQL.matcher(statement);
         if (setting.lookingAt()) {
+            // The groups are LOCAL, which lasts until the transaction ends, and a value that means "off".
             escapes = setting.group(2) != null;
-            inSession = setting.group(1) == null ? escapes : inSession;
+            escapesInSession = setting.group(1) == null ? escapes : escapesInSession;
         } else if (TRANSACTION_END.matcher(statement).lookingAt()) {
-            escapes = inSession;
+            escapes = escapesInSession;
         }
     }
 

@@ -62,7 +62,7 @@ final class Splitter {
         finish();
         finishBatch();
         ambiguities.commentsUpTo(scanner.start);
-        return ambiguities.of(statements);
+        return ambiguities.toSplit(statements);
     }
 
     private void token() {
@@ -94,9 +94,8 @@ final class Splitter {
     }
 
     private void begin() {
-        // Baselines hash the statements of the plain dialects, which must end where they always did.
         listsTables =
-                scanner.isAnyWord("TRUNCATE", "DROP") && !dialect.semicolonsAreOptional() && dialect instanceof Reading;
+                scanner.isAnyWord("TRUNCATE", "DROP") && !dialect.semicolonsAreOptional() && dialect.hasCorrections();
         first = scanner.start;
         copies = scanner.isWord("COPY");
         plainDml.begin(scanner);

@@ -20,7 +20,7 @@ final class StatementIndex extends AbstractList<Statement> implements RandomAcce
 
     private final SqlText text;
 
-    /** The dialect from each statement on. */
+    /** Maps the index of a statement to the dialect that applies from there on. */
     private final NavigableMap<Integer, Dialect> dialects = new TreeMap<>();
 
     private final Batch withoutVariables;

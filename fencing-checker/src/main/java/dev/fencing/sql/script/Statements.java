@@ -21,7 +21,7 @@ public final class Statements {
         return read(text, dialect).statements();
     }
 
-    /** The same, with what the text shows about its dialect. */
+    /** Splits a text, and also tells how well it suits the dialect. */
     public static Split read(SqlText text, Dialect dialect) {
         return new Splitter(text, dialect).split(start -> start, false);
     }
