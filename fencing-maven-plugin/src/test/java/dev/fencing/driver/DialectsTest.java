@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
@@ -18,10 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the dialect of a file is chosen, and how its tool splits it. In the tables, a tilde is a line break. */
+/** How the dialect of a file is chosen, and how its tool splits it. */
 @Tag("slow")
 final class DialectsTest extends CheckedFolder {
 
@@ -39,10 +42,9 @@ final class DialectsTest extends CheckedFolder {
             mysql            | a.sql                   | SELECT GETDATE()        | as sqlserver, from the syntax
             none             | a.sql                   | SELECT `a`, '$2a$10$x'  | as mysql, from the syntax
             none             | a.sql                   | SELECT 1 -- see `note`  | in each possible dialect
-            none             | a.sql                   | DELIMITER $$~SELECT 1$$ | as mysql, from the syntax
             """)
     void theReportSaysHowAFileWasRead(String drivers, String file, String sql, String how) throws IOException {
-        write("db/" + file, sql.replace('~', '\n'));
+        write("db/" + file, sql);
 
         assertThat(CheckRun.of(with(drivers, config())).coverage().inputs())
                 .extracting(Coverage.Input::line)
@@ -54,45 +56,137 @@ final class DialectsTest extends CheckedFolder {
                 .containsExactly("as sqlite, from the option");
     }
 
-    /** Each script has one write, at {@code @W} unless it is spelt out. {@code @L} begins a changeSet. */
+    @Test
+    void aDelimiterCommandShowsMySql() throws IOException {
+        theReportSaysHowAFileWasRead("none", "a.sql", """
+                DELIMITER $$
+                SELECT 1$$""", "as mysql, from the syntax");
+    }
+
+    /** The module's drivers, and a script in which a wrong reading would miss the write. */
+    static List<Arguments> scriptsWithOneStaleWrite() {
+        return List.of(
+                // Without a driver, a write counts if any database would run it.
+                arguments("none", """
+                        SELECT 'it\\'s';
+                        UPDATE inventory SET quantity = 0;
+                        SELECT 'it\\'s';"""),
+                arguments("none", """
+                        SELECT 'O\\'Neill';
+                        UPDATE inventory SET quantity = 0;
+                        -- that's all"""),
+                arguments("none", """
+                        /* a /* b */ ' */ UPDATE inventory SET quantity = 0;
+                        -- it's done"""),
+                arguments("none", "/* /* */ -- */ UPDATE inventory SET quantity = 0;"),
+                arguments("none", """
+                        SELECT 1;
+                        // again
+                        UPDATE inventory SET quantity = 0;"""),
+                arguments("none", """
+                        PROMPT it's time
+                        UPDATE inventory SET quantity = 0;"""),
+                arguments("none", "SELECT 5--1 FROM DUAL; UPDATE inventory SET quantity = 0;"),
+                // H2 has comments of its own, and no escapes.
+                arguments("h2", """
+                        SELECT 1;
+                        // it's time
+                        UPDATE inventory SET quantity = 0;"""),
+                arguments("h2", """
+                        SELECT `a`, 'C:\\';
+                        UPDATE inventory SET quantity = 0;
+                        -- that's all"""),
+                // The script is meant for another database than the driver's.
+                arguments("postgresql", """
+                        SELECT 'it\\'s';
+                        UPDATE inventory SET quantity = 0;
+                        SELECT 'it\\'s';"""),
+                arguments("postgresql", """
+                        SELECT 'O\\'Neill';
+                        UPDATE inventory SET quantity = 0;
+                        -- that's all"""),
+                arguments("postgresql", """
+                        SELECT 1 # it's one
+                        ;UPDATE inventory SET quantity = 0;
+                        -- that's all"""),
+                arguments("postgresql", "UPDATE `inventory` SET quantity = 0;"),
+                arguments("postgresql", "UPDATE [inventory] SET quantity = 0;"),
+                arguments("postgresql", "UPDATE i SET quantity = 0 FROM inventory i;"),
+                arguments("postgresql", "WITH c AS (SELECT * FROM inventory) UPDATE c SET quantity = 0;"),
+                arguments("postgresql", "/*!50001 UPDATE inventory SET quantity = 0 */;"),
+                // psql runs what follows two backslashes.
+                arguments("postgresql", "\\echo next \\\\ UPDATE inventory SET quantity = 0;"),
+                // A tool may split a script at its line ends.
+                arguments("postgresql", """
+                        TRUNCATE note
+                        TRUNCATE inventory"""),
+                // A setting changes whether a backslash escapes a quote.
+                arguments("postgresql", """
+                        SET standard_conforming_strings = off; SELECT '\\''; UPDATE inventory SET quantity = 0; -- '"""),
+                arguments("postgresql", """
+                        SET LOCAL standard_conforming_strings TO off; COMMIT; SELECT '\\'; UPDATE inventory SET quantity = 0; -- '"""),
+                // Liquibase splits a changeSet and strips its comments by its own rules.
+                arguments("postgresql", """
+                        --liquibase formatted sql
+                        --changeset shop:1
+                        VACUUM note
+                        GO
+                        UPDATE inventory SET quantity = 0;"""),
+                arguments("mysql", """
+                        --liquibase formatted sql
+                        --changeset shop:1
+                        OPTIMIZE TABLE note
+                        /
+                        UPDATE inventory SET quantity = 0;"""),
+                arguments("mysql", """
+                        --liquibase formatted sql
+                        --changeset shop:1
+                        SELECT 1 --5 o'clock
+                        ;UPDATE inventory SET quantity = 0;
+                        -- '"""),
+                arguments("mysql", """
+                        --liquibase formatted sql
+                        --changeset shop:1 stripComments:false
+                        SELECT 5--1; UPDATE inventory SET quantity = 0;"""),
+                arguments("mysql", """
+                        --liquibase formatted sql
+                        --changeset shop:1 endDelimiter://
+                        # it's first
+                        FLUSH TABLES//
+                        UPDATE inventory SET quantity = 0//"""),
+                // The script does not suit MySQL's usual rules.
+                arguments("mysql", """
+                        SELECT 1 --the buyer's
+                        ;UPDATE inventory SET quantity = 0;
+                        -- '"""),
+                arguments("mysql", """
+                        SELECT 'C:\\exports\\';
+                        UPDATE inventory SET quantity = 0;
+                        SELECT 'D:\\archive\\';"""),
+                arguments("mysql", """
+                        SELECT 'C:\\';
+                        UPDATE inventory SET quantity = 0;
+                        -- that's all"""),
+                arguments("mysql", "SELECT sku INTO inventory FROM note;"),
+                // The SQL mode changes whether a backslash escapes a quote.
+                arguments("mysql", """
+                        SET sql_mode = 'NO_BACKSLASH_ESCAPES'; SELECT '\\'; UPDATE inventory SET quantity = 0; -- '"""),
+                arguments("mysql", """
+                        SET sql_mode = 'NO_BACKSLASH_ESCAPES'; SET sql_mode = @old; SELECT '\\''; UPDATE inventory SET quantity = 0; -- '"""),
+                // Flyway accepts the delimiter on the next line.
+                arguments("mysql", """
+                        DELIMITER
+                        $$
+                        CREATE PROCEDURE p() BEGIN
+                        # again
+                        UPDATE inventory SET quantity = 0; END
+                        $$"""));
+    }
+
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            none       | SELECT 'it\\'s';~@W;~SELECT 'it\\'s';
-            none       | SELECT 'O\\'Neill';~@W;~-- that's all
-            none       | /* a /* b */ ' */ @W;~-- it's done
-            none       | /* /* */ -- */ @W;
-            none       | SELECT 1;~// again~@W;
-            none       | PROMPT it's time~@W;
-            none       | SELECT 5--1 FROM DUAL; @W;
-            h2         | SELECT 1;~// it's time~@W;
-            h2         | SELECT `a`, 'C:\\';~@W;~-- that's all
-            postgresql | SELECT 'it\\'s';~@W;~SELECT 'it\\'s';
-            postgresql | SELECT 'O\\'Neill';~@W;~-- that's all
-            postgresql | SELECT 1 # it's one~;@W;~-- that's all
-            postgresql | UPDATE `inventory` SET quantity = 0;
-            postgresql | UPDATE [inventory] SET quantity = 0;
-            postgresql | UPDATE i SET quantity = 0 FROM inventory i;
-            postgresql | WITH c AS (SELECT * FROM inventory) UPDATE c SET quantity = 0;
-            postgresql | /*!50001 @W */;
-            postgresql | \\echo next \\\\ @W;
-            postgresql | TRUNCATE note~TRUNCATE inventory
-            postgresql | SET standard_conforming_strings = off; SELECT '\\''; @W; -- '
-            postgresql | SET LOCAL standard_conforming_strings TO off; COMMIT; SELECT '\\'; @W; -- '
-            postgresql | @L~VACUUM note~GO~@W;
-            mysql      | @L~OPTIMIZE TABLE note~/~@W;
-            mysql      | @L~SELECT 1 --5 o'clock~;@W;~-- '
-            mysql      | @L stripComments:false~SELECT 5--1; @W;
-            mysql      | @L endDelimiter://~# it's first~FLUSH TABLES//~@W//
-            mysql      | SELECT 1 --the buyer's~;@W;~-- '
-            mysql      | SELECT 'C:\\exports\\';~@W;~SELECT 'D:\\archive\\';
-            mysql      | SELECT 'C:\\';~@W;~-- that's all
-            mysql      | SELECT sku INTO inventory FROM note;
-            mysql      | SET sql_mode = 'NO_BACKSLASH_ESCAPES'; SELECT '\\'; @W; -- '
-            mysql      | SET sql_mode = 'NO_BACKSLASH_ESCAPES'; SET sql_mode = @old; SELECT '\\''; @W; -- '
-            mysql      | DELIMITER~$$~CREATE PROCEDURE p() BEGIN~# again~@W; END~$$
-            """)
+    @MethodSource("scriptsWithOneStaleWrite")
     void noWriteIsHidden(String drivers, String script) throws IOException {
-        write("db/a.sql", expand(script));
+        write("db/a.sql", script);
 
         assertThat(findings(with(drivers, config())))
                 .singleElement()
@@ -100,28 +194,55 @@ final class DialectsTest extends CheckedFolder {
                 .containsAnyOf("MissingEpochPredicate", "UnfencedWrite", "UnparsableSql");
     }
 
+    /** The module's drivers, and a script in which a wrong reading would report a write. */
+    static List<Arguments> scriptsWithoutStaleWrite() {
+        return List.of(
+                // The stale write is in a comment or a string.
+                arguments("h2", "SELECT 1; // first; UPDATE inventory SET quantity = 0;"),
+                arguments("mysql", "SELECT 'don\\'t; UPDATE inventory SET quantity = 0;';"),
+                arguments("mysql", """
+                        SET GLOBAL sql_mode = 'NO_BACKSLASH_ESCAPES'; SELECT '\\'; UPDATE inventory SET quantity = 0; -- ';"""),
+                arguments("mysql", """
+                        --liquibase formatted sql
+                        --changeset shop:1
+                        SELECT 5 --1; UPDATE inventory SET quantity = 0;"""),
+                arguments("postgresql", """
+                        SET standard_conforming_strings = off; SELECT '\\'; UPDATE inventory SET quantity = 0; -- ';"""),
+                // The write is fenced.
+                arguments("postgresql", """
+                        --liquibase formatted sql
+                        --changeset shop:1
+                        /* data/*.csv */ UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :epoch;"""),
+                arguments("none", """
+                        UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :epoch --only one row
+                        AND sku = 'a';"""),
+                arguments("none", """
+                        UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :epoch AND label LIKE 'a\\_%' ESCAPE '\\';"""),
+                arguments("none", """
+                        UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :epoch AND tags #>> '{a}' = 'b';"""),
+                arguments("none", """
+                        --liquibase formatted sql
+                        --changeset shop:1
+                        UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :epoch
+                        PRINT 1
+                        GO
+                        UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :epoch
+                        UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :epoch
+                        GO"""));
+    }
+
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            h2         | SELECT 1; // first; @W;
-            mysql      | SELECT 'don\\'t; @W;';
-            mysql      | SET GLOBAL sql_mode = 'NO_BACKSLASH_ESCAPES'; SELECT '\\'; @W; -- ';
-            mysql      | @L~SELECT 5 --1; @W;
-            postgresql | SET standard_conforming_strings = off; SELECT '\\'; @W; -- ';
-            postgresql | @L~/* data/*.csv */ @F;
-            none       | @F --only one row~AND sku = 'a';
-            none       | @F AND label LIKE 'a\\_%' ESCAPE '\\';
-            none       | @F AND tags #>> '{a}' = 'b';
-            none       | @L~@F~PRINT 1~GO~@F~@F~GO
-            """)
+    @MethodSource("scriptsWithoutStaleWrite")
     void aQuotedOrFencedWriteIsNoError(String drivers, String script) throws IOException {
-        write("db/a.sql", expand(script));
+        write("db/a.sql", script);
 
         assertThat(findings(with(drivers, config()))).isEmpty();
     }
 
     @Test
     void aPredicateThatDependsOnTheDialectAsksForIt() throws IOException {
-        write("db/a.sql", expand("@F AND quantity > 0--1 OR sku = 'a'"));
+        write("db/a.sql", """
+                UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :epoch AND quantity > 0--1 OR sku = 'a'""");
 
         assertThat(remedies(config())).singleElement().asString().contains("dialect");
         assertThat(findings(with("mysql", config()))).singleElement().asString().endsWith("MissingEpochPredicate");
@@ -158,10 +279,17 @@ final class DialectsTest extends CheckedFolder {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"OPTIMIZE TABLE note~-- no; semicolon~@W~", "SELECT 1 --5 o'clock~;@W;~-- '"})
+    @ValueSource(strings = {"""
+                        OPTIMIZE TABLE note
+                        -- no; semicolon
+                        UPDATE inventory SET quantity = 0
+                        """, """
+                        SELECT 1 --5 o'clock
+                        ;UPDATE inventory SET quantity = 0;
+                        -- '"""})
     void anInitScriptIsSplitAsSpringSplitsIt(String script) throws IOException {
         write("db/application.properties", "spring.sql.init.mode=always");
-        write("db/data.sql", expand(script));
+        write("db/data.sql", script);
         ResourceDirectory resources =
                 new ResourceDirectory(folder.resolve("db"), "", List.of(), List.of(), Optional.empty());
         Project project =
@@ -191,13 +319,6 @@ final class DialectsTest extends CheckedFolder {
 
         write("db/escape.sql", Files.readString(folder.resolve("db/escape.sql")).replace("men", "women"));
         assertThat(findings(config)).isNotEmpty();
-    }
-
-    private static String expand(String script) {
-        return script.replace("@L", "--liquibase formatted sql~--changeset shop:1")
-                .replace("@W", STALE.replace(";\n", ""))
-                .replace("@F", FENCED.replace(";\n", ""))
-                .replace('~', '\n');
     }
 
     private static CheckConfig with(String drivers, CheckConfig config) {
