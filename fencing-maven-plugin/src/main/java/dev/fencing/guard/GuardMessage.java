@@ -5,6 +5,11 @@ final class GuardMessage {
 
     static final String SET_VARIABLE = "SET @fencing_non_job = 1";
 
+    /** How the messages of the two fences begin in every release. {@link ScriptedGuard} tells them apart by this. */
+    static final String OF_PREDICATE = "Fenced out: an update of ";
+
+    static final String OF_TRANSACTION = "Fenced out: a write to ";
+
     private final GuardedTable table;
     private final String advice;
 
@@ -38,11 +43,10 @@ final class GuardMessage {
             return delete();
         }
         return switch (table.order()) {
-            case STRICT -> "Fenced out: an update of " + table.name() + " must store a newer " + table.epoch();
-            case REENTRANT ->
-                "Fenced out: an update of " + table.name() + " must store the " + table.epoch() + " of its claim";
+            case STRICT -> OF_PREDICATE + table.name() + " must store a newer " + table.epoch();
+            case REENTRANT -> OF_PREDICATE + table.name() + " must store the " + table.epoch() + " of its claim";
             case TRANSACTION ->
-                "Fenced out: a write to " + table.name() + " needs a fenced transaction"
+                OF_TRANSACTION + table.name() + " needs a fenced transaction"
                         + (advice.isEmpty() ? ", a presented epoch or NonJobWrite" : "");
             case COUNTER ->
                 "Fenced out: " + table.epoch() + " of " + table.name() + " counts claims and never goes back";

@@ -195,13 +195,18 @@ public final class GuardState {
         }
     }
 
+    /** Returns SQL in the form in which definitions are compared. */
+    static String normalised(String sql) {
+        return IGNORED_FORMATTING.matcher(sql).replaceAll("").toLowerCase(Locale.ROOT);
+    }
+
     private void define(SchemaChange.Define define, Function<String, Cause> cause) {
         Definition definition = define.definition();
         if (!definition.name().name().contains(GuardName.PREFIX)) {
             return;
         }
         String written = define.at().asWritten();
-        String text = IGNORED_FORMATTING.matcher(written).replaceAll("").toLowerCase(Locale.ROOT);
+        String text = normalised(written);
         if (definition.kind() == Definition.Kind.ROUTINE) {
             functions.removeIf(function -> function.name().matches(definition.name()));
             boolean isCalled = guards.stream().anyMatch(guard -> guard.exists() && calls(guard, definition.name()));

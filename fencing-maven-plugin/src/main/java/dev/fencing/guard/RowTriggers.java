@@ -12,10 +12,12 @@ import java.util.function.UnaryOperator;
  */
 record RowTriggers(int maxNameLength, UnaryOperator<String> exact, UnaryOperator<String> plain) {
 
+    static final String EACH_ROW = "FOR EACH ROW";
+
     GuardTrigger trigger(GuardedTable table, RowEvent event, String body) {
         // An update is checked in an AFTER trigger, when no other trigger can change the row any more.
         return new GuardTrigger(
-                name(table, event), (event == RowEvent.UPDATE ? "AFTER " : "BEFORE ") + event, "FOR EACH ROW", body);
+                name(table, event), (event == RowEvent.UPDATE ? "AFTER " : "BEFORE ") + event, EACH_ROW, body);
     }
 
     /**

@@ -44,16 +44,16 @@ public record ScriptedGuard(
 
     /** Whether it was generated for the fence that a table does not have. Its error message shows that. */
     public boolean isOfOtherFence(GuardedTable declared) {
-        return declared.isFenced()
-                && definition.contains(
-                        declared.order() == GuardedTable.Order.TRANSACTION
-                                ? "fencedout:anupdateof"
-                                : "fencedout:awriteto");
+        boolean isTransaction = declared.order() == GuardedTable.Order.TRANSACTION;
+        String otherMessage = isTransaction ? GuardMessage.OF_PREDICATE : GuardMessage.OF_TRANSACTION;
+        return declared.isFenced() && definition.contains(GuardState.normalised(otherMessage));
     }
 
-    /** Whether a foreign key's action fires it. That is so except on MySQL and MariaDB, whose triggers have a block. */
+    /**
+     * Whether a foreign key's action fires it. It does not on MySQL and MariaDB, the only guards with a block as body.
+     */
     public boolean seesCascades() {
-        return !definition.contains("foreachrowbegin");
+        return !definition.contains(GuardState.normalised(RowTriggers.EACH_ROW + " BEGIN"));
     }
 
     /** Whether another guard has the same name and table, whatever its definition. */
