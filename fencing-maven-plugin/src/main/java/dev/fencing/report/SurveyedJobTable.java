@@ -25,6 +25,7 @@ public record SurveyedJobTable(
         boolean isDeclared,
         Token token,
         InferredTable.Takeover takeover,
+        boolean isUnsure,
         List<String> claims,
         List<String> counting,
         List<Judged> statements,
@@ -99,6 +100,7 @@ public record SurveyedJobTable(
                 true,
                 Token.PRESENT,
                 InferredTable.Takeover.BY_AGE,
+                false,
                 List.of(),
                 List.of(),
                 List.of(),
@@ -111,11 +113,6 @@ public record SurveyedJobTable(
         return token == Token.PRESENT;
     }
 
-    /** Whether nothing shows a lease or a takeover, so that its status may be that of a business table. */
-    public boolean isUnsure() {
-        return doubts.containsKey("value") && takeover != InferredTable.Takeover.ROW_STAYS_LOCKED;
-    }
-
     public String name() {
         return table.name().name();
     }
@@ -125,7 +122,7 @@ public record SurveyedJobTable(
     }
 
     String origin() {
-        if (isUnsure()) {
+        if (isUnsure) {
             return "inferred, but unsure: no lease was recognised, so it may be a business table. Use @FencedJob, unless your workers claim its rows.";
         }
         return isDeclared
@@ -224,7 +221,6 @@ public record SurveyedJobTable(
      * Returns the takeover test, with the names that are known. Without a takeover by a lease, it could show nothing.
      */
     Stream<String> test() {
-
         return Stream.of("test it (see the page takeover-test): takeover.of("
                         + Survey.quoted(table.name().toString()) + ", "
                         + Survey.quoted(table.leaseColumn()) + ").enqueue(() -> …).undoing()" + testCalls

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
  *
  * @param holderFitsTicket whether each claim could store a new value in the holder's column, because no statement
  *     selects jobs by the holder alone
+ * @param isUnsure whether nothing shows a lease or a takeover, so that its status may be that of a business table
  * @param workers the jobs that claim its rows, or work on a claimed one
  * @param doubts why a setting may be wrong, by its name in the annotation
  */
@@ -20,6 +21,7 @@ public record InferredTable(
         boolean hasToken,
         boolean holderFitsTicket,
         Takeover takeover,
+        boolean isUnsure,
         List<Step> steps,
         Set<String> workers,
         Map<String, String> doubts) {

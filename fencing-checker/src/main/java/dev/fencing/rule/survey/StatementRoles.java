@@ -58,6 +58,7 @@ final class StatementRoles {
                 hasToken,
                 declared.holderColumn().filter(this::fitsTicket).isPresent(),
                 takeover,
+                !best.showsLease() && takeover != Takeover.ROW_STAYS_LOCKED,
                 steps,
                 Stream.concat(claims.stream(), ofWorker.stream())
                         .flatMap(each -> order.jobs(each).stream())

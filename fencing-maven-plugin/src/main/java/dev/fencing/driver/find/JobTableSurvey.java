@@ -122,6 +122,7 @@ public final class JobTableSurvey {
                     false,
                     token,
                     table.takeover(),
+                    table.isUnsure(),
                     each.claimMethods(),
                     each.counting(),
                     table.steps().stream()
