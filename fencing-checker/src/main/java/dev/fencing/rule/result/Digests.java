@@ -23,16 +23,15 @@ final class Digests {
     private static final int MAX_PASSES = 32;
 
     private final ParsedScript script;
-    private final NavigableSet<Integer> findings;
+    private final NavigableSet<Integer> findingStarts;
     private @Nullable Dialect dialect;
     private @Nullable Map<Integer, Set<Extent>> formerExtents;
     private final IdentityHashMap<SqlText, Long> hashedLength = new IdentityHashMap<>();
     private final IdentityHashMap<SqlText, StatementDigest> wholeTextDigests = new IdentityHashMap<>();
 
-    /** @param findings the source offsets of the findings */
-    Digests(ParsedScript script, NavigableSet<Integer> findings) {
+    Digests(ParsedScript script, NavigableSet<Integer> findingStarts) {
         this.script = script;
-        this.findings = findings;
+        this.findingStarts = findingStarts;
     }
 
     StatementDigest of(Extent extent) {
@@ -75,7 +74,8 @@ final class Digests {
             Map<Integer, Set<Extent>> found = new HashMap<>();
             if (script.wasReadDifferently()) {
                 script.forEachFormerExtent(
-                        each -> !findings.subSet(ParsedScript.start(each), ParsedScript.end(each))
+                        each -> !findingStarts
+                                .subSet(ParsedScript.start(each), ParsedScript.end(each))
                                 .isEmpty(),
                         each -> found.computeIfAbsent(ParsedScript.start(each), start -> new LinkedHashSet<>())
                                 .add(Extent.of(each)));

@@ -12,20 +12,21 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Hashes the writes of a file as earlier releases split it, so that their baselines still match. */
 public final class FormerSplits {
 
-    private final Supplier<List<SqlSource>> sources;
+    private final Supplier<Stream<SqlSource>> sources;
     private @Nullable Map<Integer, List<String>> hashes;
 
-    private FormerSplits(Supplier<List<SqlSource>> sources) {
+    private FormerSplits(Supplier<Stream<SqlSource>> sources) {
         this.sources = sources;
     }
 
     /** Adds the former parts of a text to its dialect. They are read once, and only if the text has a finding. */
-    public static Dialect addTo(Dialect dialect, Supplier<List<SqlSource>> sources) {
+    public static Dialect addTo(Dialect dialect, Supplier<Stream<SqlSource>> sources) {
         return dialect instanceof Reading reading ? reading.withFormerHashes(new FormerSplits(sources)::at) : dialect;
     }
 

@@ -97,10 +97,7 @@ public final class InitScripts {
             SqlText split = Separators.withSemicolons(text, tokens(text, separator, SKIPPED));
             Dialect dialect = FormerSplits.addTo(
                     read.apply(split).dialect(),
-                    () -> formerTexts(text, separator)
-                            .filter(former -> CharSequence.compare(former.chars(), split.chars()) != 0)
-                            .map(read)
-                            .toList());
+                    () -> formerTexts(text, separator, split).map(read));
             sources.add(new SqlSource(file.path(), split, dialect));
         }
         return List.copyOf(sources);
@@ -117,25 +114,30 @@ public final class InitScripts {
 
     /** Spring splits a script at its line ends if it finds no separator. */
     private static String tokens(SqlText text, String separator, String skipped) {
-        String tokens = "(?s)(" + Pattern.quote(separator) + ")|" + skipped;
+        String tokens = atSeparator(separator, skipped);
         boolean isFound =
                 Pattern.compile(tokens).matcher(text.chars()).results().anyMatch(each -> each.start(1) >= 0);
         return isFound || separator.equals(WHOLE_SCRIPT) ? tokens : "(?s)" + LINE_ENDS + skipped;
     }
 
+    private static String atSeparator(String separator, String skipped) {
+        return "(?s)(" + Pattern.quote(separator) + ")|" + skipped;
+    }
+
     /**
-     * Returns the texts that earlier releases read. The first ones knew no separator, and 0.13.0 added the line ends.
+     * Returns the texts that earlier releases read instead of today's, because their baselines hash those. The first
+     * releases ignored the separator, later ones replaced it, and 0.13.0 also split at line ends.
      */
-    private static Stream<SqlText> formerTexts(SqlText text, String separator) {
+    private static Stream<SqlText> formerTexts(SqlText text, String separator, SqlText today) {
         String skipped = Separators.FORMERLY_SKIPPED;
-        Stream<SqlText> split = Stream.of(
-                        "(?s)(" + Pattern.quote(separator) + ")|" + skipped, tokens(text, separator, skipped))
+        Stream<SqlText> split = Stream.of(atSeparator(separator, skipped), tokens(text, separator, skipped))
                 .distinct()
                 .map(tokens -> text.replace(
                         Pattern.compile(tokens),
                         token -> Optional.ofNullable(token.group(1))
                                 .map(mark -> mark.equals(separator) ? ";" : ";" + mark)));
-        return Stream.concat(Stream.of(text), split);
+        return Stream.concat(Stream.of(text), split)
+                .filter(each -> CharSequence.compare(each.chars(), today.chars()) != 0);
     }
 
     private static List<Path> usual(String kind, Settings settings, InputLedger ledger) {

@@ -10,7 +10,7 @@ public interface DialectChoice {
 
     Dialect of(String path, SqlText text);
 
-    /** The same for a script that a tool prepares for the database. */
+    /** Returns the dialect of a script that a tool, such as Liquibase, changes before the database sees it. */
     default Dialect of(String path, SqlText text, ScriptRunner runner) {
         return of(path, text);
     }

@@ -243,9 +243,8 @@ final class ChangeSetReader {
         Dialect chosen = dialect(set, change, file, text);
         Dialect dialect = FormerSplits.addTo(
                 chosen,
-                () -> Delimiters.formerParts(text, delimiter, parts, chosen).stream()
-                        .map(part -> new SqlSource(file.path(), part, chosen))
-                        .toList());
+                () -> Delimiters.formerParts(text, delimiter, parts, chosen)
+                        .map(part -> new SqlSource(file.path(), part, chosen)));
         SqlText header = LineComments.before(text.chars(), 0, "--").within(text);
         List<SqlSource> sources = new ArrayList<>();
         for (SqlText part : parts) {

@@ -36,24 +36,25 @@ final class Delimiters {
     /** @param splits whether Liquibase splits the text at all */
     static List<SqlText> split(SqlText text, String delimiter, boolean splits) {
         String end = end(delimiter);
-        return end.isEmpty() && splits
-                ? split(Separators.withSemicolons(text, USUAL), end, SKIPPED)
-                : split(text, end, SKIPPED);
+        return split(end.isEmpty() && splits ? Separators.withSemicolons(text, USUAL) : text, end, SKIPPED);
     }
 
-    /** Returns the parts that releases 0.12.0 and 0.13.0 read, unless they are today's. */
-    static List<SqlText> formerParts(SqlText text, String delimiter, List<SqlText> parts, Dialect dialect) {
+    /** Returns the parts that earlier releases read instead of today's, because their baselines hash those. */
+    static Stream<SqlText> formerParts(SqlText text, String delimiter, List<SqlText> today, Dialect dialect) {
         String end = end(delimiter);
-        boolean hadRemarks =
-                !end.isEmpty() && (dialect.hashBeginsComment() || dialect.id().equals("auto"));
-        String remark = hadRemarks ? "#(?![>{])(?:(?!" + end + ")[^\\r\\n])*+|" : "";
-        List<String> today = parts.stream().map(SqlText::text).toList();
-        return Stream.of("", remark)
-                .distinct()
-                .map(first -> split(text, end, first + Separators.FORMERLY_SKIPPED))
-                .filter(former -> !former.stream().map(SqlText::text).toList().equals(today))
-                .flatMap(List::stream)
-                .toList();
+        List<List<SqlText>> splits = new ArrayList<>();
+        splits.add(split(text, end, Separators.FORMERLY_SKIPPED));
+        if (!end.isEmpty() && (dialect.hashBeginsComment() || dialect.id().equals("auto"))) {
+            // Release 0.13.0 also skipped a # comment, up to any delimiter in it.
+            splits.add(split(text, end, "#(?![>{])(?:(?!" + end + ")[^\\r\\n])*+|" + Separators.FORMERLY_SKIPPED));
+        }
+        return splits.stream()
+                .filter(parts -> !texts(parts).equals(texts(today)))
+                .flatMap(List::stream);
+    }
+
+    private static List<String> texts(List<SqlText> parts) {
+        return parts.stream().map(SqlText::text).toList();
     }
 
     /** Returns the pattern of a delimiter; empty for the semicolon. */
