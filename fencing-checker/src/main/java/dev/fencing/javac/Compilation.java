@@ -120,9 +120,11 @@ final class Compilation {
 
     /** Adds the assumptions and the other fence that would settle a finding which no baseline accepts. */
     Explained explained(Finding finding, CompilationUnitTree unit) {
-        Explained tried = trial.filter(any -> Trial.mayExplain(finding))
-                .flatMap(each -> unlessItFails(unit, () -> each.explain(finding)))
-                .orElse(new Explained(finding, List.of()));
+        Explained tried = new Explained(finding, List.of());
+        if (trial.isPresent() && Trial.mayExplain(finding)) {
+            tried = unlessItFails(unit, () -> trial.orElseThrow().explain(finding))
+                    .orElse(tried);
+        }
         return new Explained(fences.apply(tried.finding()), tried.offers());
     }
 
@@ -209,9 +211,10 @@ final class Compilation {
                 name -> true,
                 paths::classFile,
                 paths::classesBelow);
-        Naming naming = CompilerNaming.of(outside, paths);
-        boolean isOpenInViewOff = CompilerOpenInView.isOff(paths);
-        Optional<List<String>> primaryPools = CompilerDynamicPools.primary(paths);
+        List<CompilerNaming.SettingsFile> settings = CompilerNaming.settings(paths);
+        Naming naming = CompilerNaming.of(outside, settings);
+        boolean isOpenInViewOff = CompilerOpenInView.isOff(settings);
+        Optional<List<String>> primaryPools = CompilerDynamicPools.primary(settings);
         List<SourceFile> withEnums =
                 Stream.concat(sorted.stream(), retained.enums().stream()).toList();
         Function<SqlParser, Module> modules = parser -> {
@@ -225,15 +228,14 @@ final class Compilation {
             return made;
         };
         UnknownDialect unknown = new UnknownDialect();
+        ErrorProneFlags flags = state.errorProneOptions().getFlags();
         Module module = modules.apply(
-                CompilerOptions.sqlParser(state.errorProneOptions().getFlags(), paths.dependencies())
-                        .orElseGet(() -> new SqlParser(unknown::read)));
+                CompilerOptions.sqlParser(flags, paths.dependencies()).orElseGet(() -> new SqlParser(unknown::read)));
         ProgramIndex program = ConfiguredModule.index(module);
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
-                .and(CompilerOptions.declared(state.errorProneOptions().getFlags()));
+                .and(CompilerOptions.declared(flags));
         Declarations all = naming.apply(dependencies.tables().and(own), List.of());
-        ErrorProneFlags flags = state.errorProneOptions().getFlags();
         Supplier<CompilerBaseline> baselines = () -> CompilerBaseline.load(
                 flags.get(CompilerOptions.BASELINE),
                 flags.get(CompilerOptions.ROOT),

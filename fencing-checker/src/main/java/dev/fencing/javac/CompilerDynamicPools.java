@@ -1,10 +1,6 @@
 package dev.fencing.javac;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import dev.fencing.javac.CompilerNaming.SettingsFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,13 +15,12 @@ final class CompilerDynamicPools {
 
     private CompilerDynamicPools() {}
 
-    /** Returns the names that are given, or nothing if that library has no settings. */
-    static Optional<List<String>> primary(SearchPaths paths) throws IOException {
-        List<String> texts = new ArrayList<>();
-        for (Path file : CompilerNaming.settings(paths)) {
-            texts.add(Files.readString(file, StandardCharsets.ISO_8859_1));
-        }
-        texts.removeIf(ANY_SETTING.asPredicate().negate());
+    /** Returns the names of the primary pool, or nothing if the library dynamic-datasource has no settings at all. */
+    static Optional<List<String>> primary(List<SettingsFile> settings) {
+        List<String> texts = settings.stream()
+                .map(SettingsFile::text)
+                .filter(ANY_SETTING.asPredicate())
+                .toList();
         return texts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(texts.stream()

@@ -30,17 +30,16 @@ final class CompilerNaming {
 
     private CompilerNaming() {}
 
-    static Naming of(ClasspathLookup classes, SearchPaths paths) throws IOException {
+    static Naming of(ClasspathLookup classes, List<SettingsFile> settings) {
         List<String> configured = new ArrayList<>();
         List<String> prefixes = new ArrayList<>();
         List<String> ofProfiles = new ArrayList<>();
-        for (Path file : settings(paths)) {
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            boolean isOfProfile = String.valueOf(file.getFileName()).startsWith("application-");
+        for (SettingsFile file : settings) {
+            boolean isOfProfile = file.name().startsWith("application-");
             if (!isOfProfile) {
-                SETTING.matcher(text).results().forEach(found -> configured.add(found.group(1)));
+                SETTING.matcher(file.text()).results().forEach(found -> configured.add(found.group(1)));
             }
-            PREFIX.matcher(text)
+            PREFIX.matcher(file.text())
                     .results()
                     .forEach(found -> (isOfProfile ? ofProfiles : prefixes)
                             .add(found.group(1).toLowerCase(Locale.ROOT)));
@@ -58,17 +57,21 @@ final class CompilerNaming {
         return new Naming(naming.likely(), false, prefixes.stream().distinct().toList());
     }
 
+    /** A file of Spring Boot's settings, among the resources beside the compiler's output. */
+    record SettingsFile(String name, String text) {}
+
     /** Boot also reads the folder {@code config}, whose settings come first. */
-    static List<Path> settings(SearchPaths paths) throws IOException {
-        List<Path> found = new ArrayList<>();
+    static List<SettingsFile> settings(SearchPaths paths) throws IOException {
+        List<SettingsFile> found = new ArrayList<>();
         for (Path output : paths.of(StandardLocation.CLASS_OUTPUT)) {
             for (Path folder : List.of(output.resolve("config"), output)) {
                 try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
-                    files.filter(file -> FILES.matcher(String.valueOf(file.getFileName()))
-                                    .matches())
-                            .filter(Files::isRegularFile)
-                            .sorted()
-                            .forEach(found::add);
+                    for (Path file : files.sorted().toList()) {
+                        String name = String.valueOf(file.getFileName());
+                        if (FILES.matcher(name).matches() && Files.isRegularFile(file)) {
+                            found.add(new SettingsFile(name, Files.readString(file, StandardCharsets.ISO_8859_1)));
+                        }
+                    }
                 }
             }
         }

@@ -1,9 +1,7 @@
 package dev.fencing.javac;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.fencing.javac.CompilerNaming.SettingsFile;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Reads {@code spring.jpa.open-in-view} from the resources beside the compiler's output. */
@@ -16,18 +14,17 @@ final class CompilerOpenInView {
     private CompilerOpenInView() {}
 
     /** Whether the common settings switch it off, and no profile switches it on. */
-    static boolean isOff(SearchPaths paths) throws IOException {
+    static boolean isOff(List<SettingsFile> settings) {
         boolean isOff = false;
-        for (Path file : CompilerNaming.settings(paths)) {
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            if (SETTING.matcher(text)
+        for (SettingsFile file : settings) {
+            if (SETTING.matcher(file.text())
                     .results()
                     .anyMatch(found -> !found.group(1).equalsIgnoreCase("false"))) {
                 return false;
             }
-            isOff |= String.valueOf(file.getFileName()).startsWith("application.")
+            isOff |= file.name().startsWith("application.")
                     && NEXT_DOCUMENT
-                            .splitAsStream(text)
+                            .splitAsStream(file.text())
                             .anyMatch(document -> !document.contains("on-profile")
                                     && SETTING.matcher(document).find());
         }

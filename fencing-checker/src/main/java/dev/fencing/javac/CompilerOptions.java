@@ -68,11 +68,10 @@ final class CompilerOptions {
                 : Drivers.among(classPath.stream().map(Path::toString));
         String option = flags.get(DIALECT).orElse("auto");
         try {
-            // The production driver may be in runtime scope, and H2 then does not count.
-            return Dialects.named(option).id().equals("auto")
-                            && drivers.stream().allMatch("h2"::equals)
-                    ? Optional.empty()
-                    : Optional.of(SqlParser.forDialect(option, drivers));
+            // H2 alone proves nothing, because the production driver may be in runtime scope.
+            boolean isUnknown = Dialects.named(option).id().equals("auto")
+                    && drivers.stream().allMatch("h2"::equals);
+            return isUnknown ? Optional.empty() : Optional.of(SqlParser.forDialect(option, drivers));
         } catch (IllegalArgumentException unknown) {
             throw new DeclarationException("The option -XepOpt:" + DIALECT + " is invalid. " + unknown.getMessage());
         }

@@ -75,7 +75,7 @@ final class LeftToPlugin implements TaskListener {
         return remaining;
     }
 
-    /** The same for the findings that depend on the database. */
+    /** Removes and counts the findings that depend on the database. */
     List<Finding> withoutDialect(List<Finding> findings, Set<Finding> left) {
         List<Finding> remaining = new ArrayList<>(findings);
         if (remaining.removeAll(left)) {

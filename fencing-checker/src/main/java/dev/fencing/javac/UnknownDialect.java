@@ -13,6 +13,8 @@ import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.script.Statements;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,47 +46,38 @@ final class UnknownDialect {
         return reading;
     }
 
-    /** Whether such a string names a declared table. Otherwise, three further analyses would change nothing. */
-    private boolean concerns(Declarations tables) {
-        return tables.names().stream()
-                .anyMatch(table -> ambiguous.stream().anyMatch(text -> text.contains(table.name())));
-    }
-
     /** Returns the errors of a file that some driver would remove. */
     Set<Finding> refutable(
             List<Finding> findings, SourceFile file, Declarations tables, Function<SqlParser, JavaChecker> newChecker) {
-        Set<Integer> places = errors(findings);
+        List<Finding> errors = errors(findings);
         Set<Finding> refutable = new HashSet<>();
-        if (places.isEmpty() || !concerns(tables)) {
+        // The further analyses can change something only if an ambiguous string names a declared table.
+        if (errors.isEmpty() || tables.names().stream().noneMatch(this::isInAmbiguousString)) {
             return refutable;
         }
+        Set<Integer> places = errors.stream().map(Finding::start).collect(Collectors.toSet());
         for (Dialect database : DialectChooser.POSSIBLE) {
             JavaChecker checker = checkers.computeIfAbsent(
                     database, key -> newChecker.apply(SqlParser.forDialect("auto", List.of(key.id()))));
-            List<Finding> others = checker.check(file).findings();
-            Set<Integer> kept = errors(others);
-            // The fault of a write may be shown elsewhere in its method, such as at a bound value.
-            Set<String> withOtherError = others.stream()
-                    .filter(each -> isError(each) && !places.contains(each.start()))
-                    .map(UnknownDialect::member)
-                    .collect(Collectors.toSet());
-            findings.stream()
-                    .filter(each ->
-                            isError(each) && !kept.contains(each.start()) && !withOtherError.contains(member(each)))
-                    .forEach(refutable::add);
+            List<Finding> removed = new ArrayList<>(errors);
+            for (Finding other : errors(checker.check(file).findings())) {
+                // The fault of a write may be shown elsewhere in its method, such as at a bound value.
+                boolean hasMoved = !places.contains(other.start());
+                removed.removeIf(each -> hasMoved ? member(each).equals(member(other)) : each.start() == other.start());
+            }
+            refutable.addAll(removed);
         }
         return refutable;
     }
 
-    private static Set<Integer> errors(List<Finding> findings) {
-        return findings.stream()
-                .filter(UnknownDialect::isError)
-                .map(Finding::start)
-                .collect(Collectors.toSet());
+    private boolean isInAmbiguousString(TableName table) {
+        return ambiguous.stream().anyMatch(text -> text.contains(table.name()));
     }
 
-    private static boolean isError(Finding finding) {
-        return finding.rule().defaultSeverity() == Severity.ERROR;
+    private static List<Finding> errors(List<Finding> findings) {
+        return findings.stream()
+                .filter(each -> each.rule().defaultSeverity() == Severity.ERROR)
+                .toList();
     }
 
     private static String member(Finding finding) {
