@@ -33,7 +33,9 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
     List<Definition> definitions(Connection connection) throws SQLException;
 
     /** Returns a message for each object that may write a table but has no readable SQL, such as an H2 Java trigger. */
-    List<String> unread(Connection connection) throws SQLException;
+    default List<String> unread(Connection connection) throws SQLException {
+        return List.of();
+    }
 
     /**
      * Returns the groups of database objects, such as all triggers, that the connected user lacks the privileges to

@@ -156,9 +156,7 @@ public final class LiveSchema {
         return List.copyOf(modes);
     }
 
-    /**
-     * Returns a finding for each table whose guards are incomplete, disabled or changed, or would refuse its requests.
-     */
+    /** Returns a finding for each table whose guards are incomplete, disabled or changed, or refuse its requests. */
     public List<Finding> brokenGuards() {
         return guards.findings();
     }

@@ -83,11 +83,6 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
         return all;
     }
 
-    @Override
-    public List<String> unread(Connection connection) {
-        return List.of();
-    }
-
     /**
      * Checks the user's privileges, because {@code information_schema} silently omits the objects on which the user has
      * none. An empty list of triggers therefore does not prove that there are no triggers.

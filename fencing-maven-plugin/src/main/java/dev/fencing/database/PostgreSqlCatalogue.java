@@ -117,11 +117,6 @@ final class PostgreSqlCatalogue implements Catalogue {
     }
 
     @Override
-    public List<String> unread(Connection connection) {
-        return List.of();
-    }
-
-    @Override
     public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
         return Optional.of(
                 Query.rows(connection, TABLE_TRIGGERS, PostgreSqlCatalogue::trigger, table.schema(), table.name()));

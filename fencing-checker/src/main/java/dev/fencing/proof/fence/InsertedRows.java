@@ -108,12 +108,7 @@ public record InsertedRows(
                 return new Verdict.Fenced(List.of());
             }
         }
-        return new Verdict.NotFromClaim(
-                value.tokens(),
-                Reason.Kind.STORES_OTHER_VALUE.saying(
-                        "it sets " + scope.epochInMessages() + " to "
-                                + scope.wording().quote(value.tokens()) + ", which is " + value.kind(),
-                        scope.wording().quote(value.tokens())));
+        return StoredEpoch.otherValue(value, scope);
     }
 
     /**

@@ -90,12 +90,13 @@ public final class StoredEpoch {
         if (predicate.facts().isNull() && isZero(value.term())) {
             return new Verdict.Fenced(List.of());
         }
-        return new Verdict.NotFromClaim(
-                value.tokens(),
-                Reason.Kind.STORES_OTHER_VALUE.saying(
-                        "it sets " + scope.epochInMessages() + " to "
-                                + scope.wording().quote(value.tokens()) + ", which is " + value.kind(),
-                        scope.wording().quote(value.tokens())));
+        return otherValue(value, scope);
+    }
+
+    static Verdict otherValue(Operand value, Scope scope) {
+        String quoted = scope.wording().quote(value.tokens());
+        String reason = "it sets " + scope.epochInMessages() + " to " + quoted + ", which is " + value.kind();
+        return new Verdict.NotFromClaim(value.tokens(), Reason.Kind.STORES_OTHER_VALUE.saying(reason, quoted));
     }
 
     private Verdict stored(EpochRef ref, List<Assignment> all) {
