@@ -9,7 +9,6 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
-import dev.fencing.sql.script.Statement;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.EntityName;
 import dev.fencing.table.TableName;

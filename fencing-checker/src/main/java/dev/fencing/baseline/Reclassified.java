@@ -78,8 +78,7 @@ final class Reclassified {
                 .filter(each -> !each.rule().equals(today.rule())
                         && isAlike(each.rule(), today.rule())
                         && each.write().equals(today.write())
-                        && (each.caller().equals(today.caller())
-                                || each.owner().job().equals(Owner.ANY_CALLER)
+                        && (coversCaller(each, today)
                                 || (each.owner().isOfFinding() && today.rule().equals(Rule.UnverifiableEpoch.id()))))
                 .toList();
         return atFreePlace(found, entries);
@@ -89,9 +88,8 @@ final class Reclassified {
     private Stream<BaselineEntry> ofOtherReading(Occurrence found) {
         BaselineEntry today = found.entry();
         Finding finding = found.finding().finding();
-        Set<String> rules = FormerFindings.of(finding).stream()
-                .map(each -> each.rule().id())
-                .collect(Collectors.toSet());
+        Set<String> rules = new HashSet<>(Set.of(Rule.UnparsableSql.id()));
+        FormerFindings.of(finding).forEach(each -> rules.add(each.rule().id()));
         List<String> fingerprints = new ArrayList<>(List.of(today.fingerprint()));
         // A further entry, as for a partner of the statement, has a fingerprint of its own.
         List<String> former = occurrences
@@ -102,15 +100,7 @@ final class Reclassified {
         }
         for (String fingerprint : fingerprints) {
             List<BaselineEntry> entries = byFingerprint.getOrDefault(fingerprint, List.of()).stream()
-                    .filter(each -> (rules.contains(each.rule()) || each.rule().equals(Rule.UnparsableSql.id()))
-                            && !(each.rule().equals(today.rule()) && fingerprint.equals(today.fingerprint()))
-                            && (isInPlace(each, found)
-                                    || found.former()
-                                            .filter(old -> isInPlace(each, old))
-                                            .isPresent()))
-                    .filter(each -> each.caller().equals(today.caller())
-                            || each.owner().job().equals(Owner.ANY_CALLER)
-                            || (each.owner().isOfFinding() && !today.owner().isJob()))
+                    .filter(each -> rules.contains(each.rule()) && isFormerEntryOf(each, found))
                     .toList();
             List<BaselineEntry> free = atFreePlace(found, entries).toList();
             if (!free.isEmpty()) {
@@ -118,6 +108,23 @@ final class Reclassified {
             }
         }
         return Stream.empty();
+    }
+
+    private static boolean isFormerEntryOf(BaselineEntry entry, Occurrence found) {
+        BaselineEntry today = found.entry();
+        // An entry with today's rule and fingerprint is left to Pairing.
+        if (entry.rule().equals(today.rule()) && entry.fingerprint().equals(today.fingerprint())) {
+            return false;
+        }
+        if (!isInPlace(entry, found) && found.former().stream().noneMatch(old -> isInPlace(entry, old))) {
+            return false;
+        }
+        return coversCaller(entry, today)
+                || (entry.owner().isOfFinding() && !today.owner().isJob());
+    }
+
+    private static boolean coversCaller(BaselineEntry entry, BaselineEntry today) {
+        return entry.caller().equals(today.caller()) || entry.owner().job().equals(Owner.ANY_CALLER);
     }
 
     private static boolean isInPlace(BaselineEntry entry, Occurrence found) {

@@ -78,9 +78,7 @@ public final class TableOptions {
                     Spelling.of(
                             entry.fields().get(0),
                             entry.field(1).orElse(""),
-                            entry.field(3)
-                                    .filter(field -> !admitsRequests(entry))
-                                    .orElse("")));
+                            admitsRequests(entry) ? "" : entry.field(3).orElse("")));
         }
         List<ClaimTable> claims = new ArrayList<>();
         for (Entry written : entries(claimTables, new Kind(claimTablesName, CLAIM_FORM, 8))) {

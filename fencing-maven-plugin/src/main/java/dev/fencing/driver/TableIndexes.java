@@ -26,7 +26,7 @@ public record TableIndexes(
         drivers = List.copyOf(drivers);
     }
 
-    /** Takes all the libraries for those of production. */
+    /** Assumes that every driver among the libraries is used in production. */
     public TableIndexes(List<Path> built, List<Path> others, Declarations configured, List<String> unresolved) {
         this(
                 built,

@@ -122,11 +122,13 @@ public record GuardChanges(
         List<TableName> dropped =
                 obsolete.stream().map(ScriptedGuard::table).distinct().toList();
         for (TableName table : dropped) {
-            String why = isOfRequests.test(table) ? "has requestsMayWrite" : "is no longer declared";
-            summary.add(
-                    isDeclared.test(table) && !isOfRequests.test(table)
-                            ? "drops outdated guards of " + table
-                            : "REMOVES the guards of " + table + ", which " + why);
+            if (isOfRequests.test(table)) {
+                summary.add("REMOVES the guards of " + table + ", which has requestsMayWrite");
+            } else if (isDeclared.test(table)) {
+                summary.add("drops outdated guards of " + table);
+            } else {
+                summary.add("REMOVES the guards of " + table + ", which is no longer declared");
+            }
         }
         // Dropping the triggers of one table after another could deadlock with the application's transactions.
         obsolete.stream()

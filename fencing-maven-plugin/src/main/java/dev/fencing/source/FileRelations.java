@@ -12,7 +12,7 @@ public record FileRelations(
         BiPredicate<String, String> seeing, BiPredicate<String, String> together, Predicate<Callers> elsewhere)
         implements ModuleGraph {
 
-    /** A search for the calls of a method. Their module names it, and its class or one of the supertypes. */
+    /** A search for the calls of a method. A module that calls it mentions its name, and one of the types. */
     public record Callers(String path, String name, List<String> types, Predicate<JavaSources> areIn) {}
 
     public static final FileRelations ONE_MODULE =

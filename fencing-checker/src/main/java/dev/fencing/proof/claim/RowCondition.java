@@ -282,14 +282,13 @@ final class RowCondition {
      */
     private Predicate<RowState> in(InPredicate in, boolean member, boolean orUnknown) {
         if (!isStatus(in.operand())) {
-            // A mapper's loop repeats one parameter.
-            Tokens list = in.values()
-                    .filter(values ->
-                            values.stream().map(Equality::key).distinct().count() == 1)
-                    .map(values -> values.get(0))
-                    .filter(value -> value.size() == 1 && value.has(TokenKind.PARAMETER))
-                    .orElse(in.list());
-            return member && !orUnknown ? inQuery(in.operand(), list) : ANY;
+            // A mapper's loop repeats one parameter, which then stands for the whole list.
+            List<Tokens> values = in.values().orElse(List.of());
+            boolean repeatsParameter =
+                    values.stream().map(Equality::key).distinct().count() == 1
+                            && values.get(0).size() == 1
+                            && values.get(0).has(TokenKind.PARAMETER);
+            return member && !orUnknown ? inQuery(in.operand(), repeatsParameter ? values.get(0) : in.list()) : ANY;
         }
         return in.values()
                 .map(values -> values.stream().map(status::literals).toList())

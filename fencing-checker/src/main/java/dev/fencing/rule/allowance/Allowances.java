@@ -73,9 +73,7 @@ public final class Allowances {
                         .orElse(results);
                 Set<PendingResult> inScope =
                         new LinkedHashSet<>(range(candidates, PendingResult::start, scope.from(), scope.to()));
-                scope.statement()
-                        .filter(index -> scope.equals(AllowanceScopes.Scope.of(index)))
-                        .ifPresent(index -> inScope.addAll(preparedFrom(index, results)));
+                inScope.addAll(preparedFrom(scope, results));
                 applyOne(comment, scope, List.copyOf(inScope));
             });
         }
@@ -83,7 +81,11 @@ public final class Allowances {
     }
 
     /** The write in {@code SET @step = 'UPDATE …'} is reported there, but belongs to the statement that runs it. */
-    private List<PendingResult> preparedFrom(int statement, List<PendingResult> results) {
+    private List<PendingResult> preparedFrom(AllowanceScopes.Scope scope, List<PendingResult> results) {
+        Integer statement = scope.statement().orElse(null);
+        if (statement == null || !scope.equals(AllowanceScopes.Scope.of(statement))) {
+            return List.of();
+        }
         Tokens text = script.statements().get(statement).tokens();
         return range(results, PendingResult::start, ParsedScript.start(text), ParsedScript.end(text)).stream()
                 .filter(each ->

@@ -4,7 +4,6 @@ import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Reason;
 import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.proof.fence.Verdict;
-import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.EpochBindings;
@@ -12,7 +11,6 @@ import dev.fencing.rule.context.InsertColumns;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.WrittenTable;
 import dev.fencing.rule.fix.Repeats;
-import dev.fencing.rule.message.Advice;
 import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
@@ -79,6 +77,10 @@ record RowFenceRules(
 
     private Diagnostic withFix(Diagnostic diagnostic, DeclaredWrite write, FencedTable table, Verdict verdict) {
         Diagnostic usual = advised(diagnostic, write, table, verdict);
+        // A script without a claim needs an allowance, however the table compares epochs.
+        if (usual.advice().kind() == FixKind.ALLOW_WRITE) {
+            return usual;
+        }
         boolean matchesEqual =
                 reason(verdict).kind() == Reason.Kind.MATCHES_EQUAL && !MisplacedOr.isOutermostIn(write.write());
         // A condition that requires an equal epoch is meant for a row that the job has stamped.
@@ -86,25 +88,21 @@ record RowFenceRules(
         // An upsert meets its own row whenever a key repeats, and on MySQL the count does not show the refusal.
         boolean isUpsert =
                 write.write() instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert;
-        if ((isStamped || isUpsert)
-                && Repeats.areRefusedBy(table)
-                && usual.advice().kind() != FixKind.ALLOW_WRITE) {
-            FencedTable relaxed = Repeats.allowedIn(table);
-            Advice reentrant = advised(diagnose(write, relaxed, verdict).orElse(diagnostic), write, relaxed, verdict)
-                    .advice();
-            return usual.withAdvice(Messages.reentrant(reentrant).keyedAs(usual.advice()));
+        if ((isStamped || isUpsert) && Repeats.areRefusedBy(table)) {
+            FencedTable reentrant = Repeats.allowedIn(table);
+            Diagnostic fixed =
+                    advised(diagnose(write, reentrant, verdict).orElse(diagnostic), write, reentrant, verdict);
+            return usual.withAdvice(Messages.orReentrant(fixed).advice().keyedAs(usual.advice()));
+        }
+        if (matchesEqual) {
+            return isStamped ? usual : Messages.orSecondWrite(usual, table);
         }
         // The callers of a routine are unknown, so any of them may repeat a key.
-        if (!matchesEqual
-                && write.write() instanceof Write.Update update
+        boolean mayRepeat = write.write() instanceof Write.Update update
                 && update.writeScope().kind() == WriteScope.Kind.ROUTINE
-                && usual.advice().kind() != FixKind.ALLOW_WRITE
                 && write.target().epochColumn().isPresent()
-                && diagnostic.rule() == Rule.MissingEpochPredicate
-                && Repeats.areRefusedBy(table)) {
-            return usual.withAlternative(Fix.Caller.REPEATING_JOB, Advice.of(Messages.REENTRANT));
-        }
-        return matchesEqual && !isStamped ? Messages.orSecondWrite(usual, table) : usual;
+                && diagnostic.rule() == Rule.MissingEpochPredicate;
+        return mayRepeat && Repeats.areRefusedBy(table) ? Messages.orReentrant(usual) : usual;
     }
 
     private Diagnostic advised(Diagnostic diagnostic, DeclaredWrite write, FencedTable table, Verdict verdict) {

@@ -27,11 +27,12 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
     /** The counter of the runtime's schema files. */
     public static final EpochCounters DEFAULT = new EpochCounters(Set.of("job_epoch"), Map.of());
 
-    /** Matches what follows the epoch column in a claim that takes the next value of a sequence. */
-    private static final String NEXT =
-            "(?i)(?:nextval\\s*+\\(\\s*+'?+([\\w.]++)|next\\s++value\\s++for\\s++([\\w.]++)|([\\w.]+)\\.nextval)";
+    /** Matches an expression that takes the next value of a sequence. */
+    private static final Pattern NEXT = Pattern.compile(
+            "(?i)(?:nextval\\s*+\\(\\s*+'?+([\\w.]++)|next\\s++value\\s++for\\s++([\\w.]++)|([\\w.]+)\\.nextval)");
 
-    private static final Pattern NEXT_VALUE = Pattern.compile("\\s*+=\\s*+" + NEXT);
+    /** Matches what follows the epoch column in a claim that takes the next value of a sequence. */
+    private static final Pattern NEXT_VALUE = Pattern.compile("\\s*+=\\s*+" + NEXT.pattern());
 
     public EpochCounters {
         names = Set.copyOf(names);
@@ -84,7 +85,7 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
 
     /** Returns the sequence from which some code takes a value. */
     public static Optional<String> drawnIn(String code) {
-        Matcher next = Pattern.compile(NEXT).matcher(code);
+        Matcher next = NEXT.matcher(code);
         return next.find() ? Optional.of(sequence(next)) : Optional.empty();
     }
 

@@ -47,23 +47,21 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             Verdict verdict,
             Predicate<Write.ToTable> isFenced) {
         FencedTable renamed = target.rename(table);
-        Supplier<Optional<Diagnostic>> ofUpsert =
-                () -> target.epochColumn().isEmpty() || verdict instanceof Verdict.NotFromClaim
-                        ? Optional.empty()
-                        : Additions.toUpsert(write, renamed, wording)
-                                .map(advice -> diagnostic.withAdvice(
-                                        advice.withEpoch(placeholder()).keyedAs(diagnostic.advice())));
+        // The fenced form of an upsert does not help if a view hides the epoch, or if the epoch is a wrong one.
+        boolean formHelps = target.epochColumn().isPresent() && !(verdict instanceof Verdict.NotFromClaim);
+        Optional<Advice> form = formHelps ? Additions.toUpsert(write, renamed, wording) : Optional.empty();
+        Optional<Diagnostic> ofUpsert = form.map(
+                advice -> diagnostic.withAdvice(advice.withEpoch(placeholder()).keyedAs(diagnostic.advice())));
         if (!origin.canReplaceStatement()) {
-            return ofUpsert.get()
-                    .orElseGet(() -> withAdditions(
-                            diagnostic, renamed.epochColumn(), Additions.to(write, renamed, verdict, origin, wording)));
+            return ofUpsert.orElseGet(() -> withAdditions(
+                    diagnostic, renamed.epochColumn(), Additions.to(write, renamed, verdict, origin, wording)));
         }
         return withoutClaim(table.name(), true)
                 .map(diagnostic::withAdvice)
                 .or(() -> withVerifiedFix(diagnostic, Fixes.of(write, renamed, verdict, origin, dialect()), isFenced))
                 .or(() -> withoutOr(diagnostic, renamed.epochColumn(), Fixes.operator(table))
                         .filter(any -> diagnostic.rule() == Rule.MissingEpochPredicate))
-                .orElseGet(() -> withEpochParameter(ofUpsert.get().orElse(diagnostic)));
+                .orElseGet(() -> withEpochParameter(ofUpsert.orElse(diagnostic)));
     }
 
     /**

@@ -70,15 +70,11 @@ public record Diagnostic(
      * Returns a copy whose advice also offers an alternative fix, on a new line. The edits still apply the original
      * fix.
      */
-    public Diagnostic withAlternative(String alternative) {
-        return withAlternative(Advice.of(alternative));
-    }
-
     Diagnostic withAlternative(Advice alternative) {
         return withAlternative(Fix.Caller.ANY, alternative);
     }
 
-    public Diagnostic withAlternative(Fix.Caller caller, Advice alternative) {
+    Diagnostic withAlternative(Fix.Caller caller, Advice alternative) {
         return new Diagnostic(
                 rule, message, advice.appendLine(caller, alternative), edits, isSummary, order, key, subject);
     }

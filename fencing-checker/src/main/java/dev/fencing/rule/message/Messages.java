@@ -44,8 +44,8 @@ public final class Messages {
     }
 
     /** Adds the declaration that a fix with {@code <=} needs. */
-    public static Advice reentrant(Advice advice) {
-        return advice.appendLine(Fix.Caller.REPEATING_JOB, Advice.of(REENTRANT));
+    public static Diagnostic orReentrant(Diagnostic diagnostic) {
+        return diagnostic.withAlternative(Fix.Caller.REPEATING_JOB, Advice.of(REENTRANT));
     }
 
     public static Diagnostic unparsable(String kind, TableName table, Write.Unreadable write, Wording wording) {
@@ -226,7 +226,7 @@ public final class Messages {
      * for.
      */
     public static Diagnostic orSecondWrite(Diagnostic strict, FencedTable table) {
-        if (table.sequenceColumn().isPresent() || strict.advice().kind() == FixKind.ALLOW_WRITE) {
+        if (table.sequenceColumn().isPresent()) {
             return strict;
         }
         return strict.withAlternative(

@@ -171,25 +171,30 @@ public final class Program implements AutoCloseable {
      * another of them calls is no entry point.
      */
     private boolean isCalledElsewhere(FileRelations.Callers callers) {
-        return Stream.ofNullable(moduleOfFile.get(callers.path()))
-                .filter(own::contains)
-                .flatMap(home -> relations.withUsers(home).stream())
-                .filter(user -> !read.contains(user)
-                        && !relations.servesTests(user)
-                        && user.module().tableGroup().equals(tableGroup()))
-                .filter(user -> mentions(user, callers.name())
-                        && callers.types().stream().anyMatch(type -> mentions(user, type)))
-                .map(user -> otherUsers
-                        .computeIfAbsent(
-                                user,
-                                key -> new Program(
-                                        List.of(user),
-                                        List.copyOf(relations.withUsed(user)),
-                                        relations,
-                                        names,
-                                        new SharedTrees()))
-                        .sources())
-                .anyMatch(callers.areIn());
+        LoadedModule home = moduleOfFile.get(callers.path());
+        if (home == null || !own.contains(home)) {
+            return false;
+        }
+        for (LoadedModule user : relations.withUsers(home)) {
+            boolean isOtherApplication = !read.contains(user)
+                    && !relations.servesTests(user)
+                    && user.module().tableGroup().equals(tableGroup());
+            // Parsing a module is slow, so its text is searched first.
+            if (isOtherApplication
+                    && mentions(user, callers.name())
+                    && callers.types().stream().anyMatch(type -> mentions(user, type))
+                    && callers.areIn()
+                            .test(otherUsers
+                                    .computeIfAbsent(user, this::programOf)
+                                    .sources())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Program programOf(LoadedModule user) {
+        return new Program(List.of(user), List.copyOf(relations.withUsed(user)), relations, names, new SharedTrees());
     }
 
     private static boolean mentions(LoadedModule module, String word) {

@@ -134,13 +134,13 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
 
     /** An outdated script stays beside its successor, so one script with the right guards is enough. */
     private static List<Finding> ofOtherFenceInScripts(GuardedTable table, List<GuardState> scripts) {
-        List<Optional<Finding>> guarding = scripts.stream()
+        List<GuardState> guarding = scripts.stream()
                 .filter(state -> state.mode(table.name()).isPresent())
-                .map(state -> ofOtherFence(table, state))
                 .toList();
-        return guarding.contains(Optional.empty())
-                ? List.of()
-                : guarding.stream().flatMap(Optional::stream).toList();
+        List<Finding> outdated = guarding.stream()
+                .flatMap(state -> ofOtherFence(table, state).stream())
+                .toList();
+        return outdated.size() == guarding.size() ? outdated : List.of();
     }
 
     private static Optional<Finding> ofOtherFence(GuardedTable table, GuardState state) {
