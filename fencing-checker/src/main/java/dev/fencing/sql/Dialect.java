@@ -192,7 +192,7 @@ public interface Dialect {
         return "p_" + name;
     }
 
-    /** No longer used, because no fix suggests the epoch of the database session. */
+    /** Returns the SQL expression for the epoch that is set on the database session; empty if there is none. */
     default Optional<String> sessionEpoch() {
         return Optional.empty();
     }

@@ -2,6 +2,7 @@ package dev.fencing.sql;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -213,6 +214,11 @@ public record Reading(
     @Override
     public String parameter(String name) {
         return database.parameter(name);
+    }
+
+    @Override
+    public Optional<String> sessionEpoch() {
+        return database.sessionEpoch();
     }
 
     @Override

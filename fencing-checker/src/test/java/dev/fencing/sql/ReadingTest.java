@@ -10,10 +10,10 @@ class ReadingTest {
 
     /** A question that it inherits would get the answer of standard SQL, whatever the database. */
     @Test
-    void itAnswersEveryQuestionOfADialectThatIsStillAsked() {
+    void itAnswersEveryQuestionOfADialect() {
         assertThat(Stream.of(Reading.class.getMethods())
                         .filter(method -> method.getDeclaringClass().equals(Dialect.class))
                         .map(Method::getName))
-                .containsExactly("sessionEpoch");
+                .isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.sql.dialect;
 
 import dev.fencing.sql.Dialect;
+import java.util.Optional;
 
 /** The dialect for an unknown database. It accepts whatever any supported database would run. */
 final class AnyDialect implements Dialect {
@@ -98,5 +99,10 @@ final class AnyDialect implements Dialect {
     @Override
     public boolean redefiningForgetsNotNull() {
         return true;
+    }
+
+    @Override
+    public Optional<String> sessionEpoch() {
+        return Optional.of("current_setting('fencing.epoch')::bigint");
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.sql.dialect;
 
 import dev.fencing.sql.Dialect;
+import java.util.Optional;
 
 /** PostgreSQL, and scripts for its client psql. */
 final class PostgreSqlDialect implements Dialect {
@@ -33,5 +34,10 @@ final class PostgreSqlDialect implements Dialect {
     @Override
     public ClientCommands clientCommands() {
         return ClientCommands.PSQL;
+    }
+
+    @Override
+    public Optional<String> sessionEpoch() {
+        return Optional.of("current_setting('fencing.epoch')::bigint");
     }
 }
