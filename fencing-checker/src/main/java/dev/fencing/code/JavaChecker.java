@@ -50,7 +50,6 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.Finding;
 import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.SqlChecker;
@@ -59,7 +58,6 @@ import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +87,6 @@ public final class JavaChecker {
     private boolean mustCollect;
 
     private final IdentityHashMap<SourceFile, CheckResult> results = new IdentityHashMap<>();
-    private final Map<String, List<Finding>> beforeAdvice = new HashMap<>();
     private @Nullable AssumptionCheck assumptions;
 
     /**
@@ -250,7 +247,7 @@ public final class JavaChecker {
     }
 
     OtherModules otherModules() {
-        return new OtherModules(program.proofs().model(), program.declarations(), beforeAdvice);
+        return new OtherModules(program.proofs().model(), program.declarations());
     }
 
     JobSurvey survey() {
@@ -314,9 +311,7 @@ public final class JavaChecker {
     }
 
     private CheckResult finish(SourceFile file, FileChecker.LocalResult local) {
-        CheckResult checked = crossFile.check(file, local);
-        beforeAdvice.put(file.path(), checked.findings());
-        CheckResult result = advice.apply(file, checked);
+        CheckResult result = advice.apply(file, crossFile.check(file, local));
         return details.addTo(suppressions ? Suppressions.in(file).apply(result) : result, file);
     }
 

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param variantKey equal for the variants of a dynamic statement that have the same fault, for internal use;
  *     {@link #equals} ignores it
  * @param fix the parts of the remedy, for internal use; {@link #equals} ignores it
+ * @param faultKind what the check has found, for internal use; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -50,10 +51,53 @@ public record Finding(
         Optional<Interleaving.Step> related,
         Causality causality,
         String variantKey,
-        Fix fix) {
+        Fix fix,
+        FaultKind faultKind) {
 
     public Finding {
         edits = List.copyOf(edits);
+    }
+
+    /** Creates a finding whose rule says all about its fault. */
+    public Finding(
+            Rule rule,
+            String path,
+            int start,
+            int end,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            List<Edit> edits,
+            Optional<StatementDigest> statement,
+            Optional<CallPaths> paths,
+            Optional<Indirection> indirection,
+            FixKind fixKind,
+            Optional<CodeSummary> code,
+            Optional<Interleaving> order,
+            Optional<Interleaving.Step> related,
+            Causality causality,
+            String variantKey,
+            Fix fix) {
+        this(
+                rule,
+                path,
+                start,
+                end,
+                table,
+                message,
+                remedy,
+                edits,
+                statement,
+                paths,
+                indirection,
+                fixKind,
+                code,
+                order,
+                related,
+                causality,
+                variantKey,
+                fix,
+                FaultKind.OTHER);
     }
 
     /** Creates a finding that is the same for all variants of its statement. */
@@ -351,6 +395,11 @@ public record Finding(
         return with(copy -> copy.fixKind = kind);
     }
 
+    /** Returns a copy whose fault is of this kind. For internal use. */
+    public Finding ofKind(FaultKind kind) {
+        return with(copy -> copy.faultKind = kind);
+    }
+
     /** Returns a copy that concerns these foreign keys and triggers. For internal use. */
     public Finding through(Optional<Indirection> other) {
         return with(copy -> copy.indirection = other);
@@ -448,7 +497,8 @@ public record Finding(
                 copy.related,
                 copy.causality,
                 copy.variantKey,
-                copy.fix);
+                copy.fix,
+                copy.faultKind);
     }
 
     /** A mutable copy, so that each method names only the components that it changes. */
@@ -470,5 +520,6 @@ public record Finding(
         private Causality causality = Finding.this.causality;
         private String variantKey = Finding.this.variantKey;
         private Fix fix = Finding.this.fix;
+        private FaultKind faultKind = Finding.this.faultKind;
     }
 }

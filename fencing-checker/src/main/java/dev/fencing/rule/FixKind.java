@@ -1,10 +1,10 @@
 package dev.fencing.rule;
 
-/** What a fix asks for, so that no code has to search its text. For internal use. */
+/** What a fix asks for, so that no code has to search its text. No verdict may read it. For internal use. */
 public enum FixKind {
     /** The code must get the epoch of a claim. */
     TAKE_EPOCH,
-    /** The statement lacks a part, so that every database rejects it. */
+    /** No longer produced; see {@link FaultKind#INCOMPLETE_STATEMENT}. */
     COMPLETE_STATEMENT,
     /** A migration or script has no claim, so its write needs an allowance. */
     ALLOW_WRITE,

@@ -184,6 +184,10 @@ public final class TypedBody {
         return found.stream();
     }
 
+    public boolean callsRuntime() {
+        return syntax.calls().stream().anyMatch(call -> owner(call).startsWith("dev.fencing.runtime."));
+    }
+
     /** Returns the targets of a call that have code. */
     public List<Member> targetsWithBody(Expression.Call call) {
         return targets(call).stream().filter(Member::hasBody).toList();

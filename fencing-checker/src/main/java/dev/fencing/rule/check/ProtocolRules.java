@@ -3,6 +3,7 @@ package dev.fencing.rule.check;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.Protocol;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.Protocols;
@@ -118,11 +119,13 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
                         .or(() -> protocols
                                 .unreadFile(name().toString())
                                 .map(path -> ProtocolMessages.besideUnread(alone, path)))
-                        .or(() -> Optional.of(
-                                        protocols.isOfOneModule()
-                                                ? messages().outOfView(alone)
-                                                : alone.fixedBy(FixKind.MEND_WORKER))
-                                .filter(any -> !protocol.hasWorker())));
+                        .or(() -> protocol.hasWorker() ? Optional.empty() : Optional.of(withoutWorker(alone))));
+    }
+
+    private Diagnostic withoutWorker(Diagnostic alone) {
+        return protocols.isOfOneModule()
+                ? messages().outOfView(alone)
+                : alone.fixedBy(FixKind.MEND_WORKER).ofKind(FaultKind.OTHER_STATEMENT);
     }
 
     /**

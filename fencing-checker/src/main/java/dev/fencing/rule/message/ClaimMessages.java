@@ -1,6 +1,7 @@
 package dev.fencing.rule.message;
 
 import dev.fencing.proof.Reason;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Rule;
@@ -221,6 +222,7 @@ public final class ClaimMessages {
                                         .orElse("Move it into a method annotated @ClaimStatement")
                                 + ".")
                 .fixedBy(FixKind.MARK_CLAIM)
+                .ofKind(FaultKind.UNMARKED_CLAIM)
                 .keyed("unmarked");
     }
 
@@ -309,7 +311,7 @@ public final class ClaimMessages {
 
     /** Reports a statement of the holder whose epoch parameter is bound to another value. */
     public static Diagnostic boundToOther(ClaimTable table, Diagnostic general) {
-        return general.advice().kind() != FixKind.TAKE_EPOCH
+        return general.faultKind() != FaultKind.OTHER_EPOCH
                 ? general
                 : general.withAdvice(Advice.of(
                                 "Bind the " + (table.hasTicket() ? "ticket" : "epoch")

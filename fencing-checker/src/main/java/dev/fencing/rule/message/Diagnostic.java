@@ -1,6 +1,7 @@
 package dev.fencing.rule.message;
 
 import dev.fencing.rule.Edit;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
@@ -29,7 +30,8 @@ public record Diagnostic(
         boolean isSummary,
         Optional<Interleaving> order,
         String key,
-        List<String> subject) {
+        List<String> subject,
+        FaultKind faultKind) {
 
     public Diagnostic {
         edits = List.copyOf(edits);
@@ -40,22 +42,25 @@ public record Diagnostic(
     }
 
     public static Diagnostic of(Rule rule, String message, Advice advice) {
-        return new Diagnostic(rule, message, advice, List.of(), false, Optional.empty(), "", List.of());
+        return new Diagnostic(
+                rule, message, advice, List.of(), false, Optional.empty(), "", List.of(), FaultKind.OTHER);
     }
 
     /** Creates a diagnostic that several violations share, so that they are reported as one finding. */
     public static Diagnostic summary(Rule rule, String message, String advice) {
-        return new Diagnostic(rule, message, Advice.of(advice), List.of(), true, Optional.empty(), "", List.of());
+        return new Diagnostic(
+                rule, message, Advice.of(advice), List.of(), true, Optional.empty(), "", List.of(), FaultKind.OTHER);
     }
 
     /** Returns a copy with other advice and no edits. */
     public Diagnostic withAdvice(Advice other) {
-        return new Diagnostic(rule, message, other, List.of(), false, Optional.empty(), key, subject);
+        return new Diagnostic(rule, message, other, List.of(), false, Optional.empty(), key, subject, faultKind);
     }
 
     /** Adds to the {@link VariantKey}. */
     public Diagnostic keyed(Object... facts) {
-        return new Diagnostic(rule, message, advice, edits, isSummary, order, key + VariantKey.of(facts), subject);
+        return new Diagnostic(
+                rule, message, advice, edits, isSummary, order, key + VariantKey.of(facts), subject, faultKind);
     }
 
     /**
@@ -76,25 +81,45 @@ public record Diagnostic(
 
     Diagnostic withAlternative(Fix.Caller caller, Advice alternative) {
         return new Diagnostic(
-                rule, message, advice.appendLine(caller, alternative), edits, isSummary, order, key, subject);
+                rule,
+                message,
+                advice.appendLine(caller, alternative),
+                edits,
+                isSummary,
+                order,
+                key,
+                subject,
+                faultKind);
     }
 
     public Diagnostic fixedBy(FixKind kind) {
-        return new Diagnostic(rule, message, advice.as(kind), edits, isSummary, order, key, subject);
+        return new Diagnostic(rule, message, advice.as(kind), edits, isSummary, order, key, subject, faultKind);
+    }
+
+    public Diagnostic ofKind(FaultKind kind) {
+        return new Diagnostic(rule, message, advice, edits, isSummary, order, key, subject, kind);
     }
 
     /** Returns a copy that shows the corrected statement instead of instructions. */
     public Diagnostic withStatement(String corrected, List<Edit> sourceEdits) {
         return new Diagnostic(
-                rule, message, Advice.of(corrected).keyed(corrected), sourceEdits, isSummary, order, key, subject);
+                rule,
+                message,
+                Advice.of(corrected).keyed(corrected),
+                sourceEdits,
+                isSummary,
+                order,
+                key,
+                subject,
+                faultKind);
     }
 
     public Diagnostic about(List<String> declarations) {
-        return new Diagnostic(rule, message, advice, edits, isSummary, order, key, declarations);
+        return new Diagnostic(rule, message, advice, edits, isSummary, order, key, declarations, faultKind);
     }
 
     Diagnostic shownBy(Interleaving steps) {
-        return new Diagnostic(rule, message, advice, edits, isSummary, Optional.of(steps), key, subject);
+        return new Diagnostic(rule, message, advice, edits, isSummary, Optional.of(steps), key, subject, faultKind);
     }
 
     /** Returns the finding for a range of a file. */
@@ -102,6 +127,7 @@ public record Diagnostic(
         return new Finding(rule, path, start, end, table.map(TableName::toString), message, Optional.empty(), edits)
                 .advising(advice.in(Language.of(path)).about(subject))
                 .fixedBy(advice.kind())
+                .ofKind(faultKind)
                 .shownBy(order)
                 .ofVariants(VariantKey.of(key, advice.key()));
     }

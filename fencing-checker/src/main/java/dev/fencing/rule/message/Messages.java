@@ -1,6 +1,7 @@
 package dev.fencing.rule.message;
 
 import dev.fencing.proof.Reason;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
@@ -53,14 +54,14 @@ public final class Messages {
                         Rule.UnparsableSql,
                         "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: "
                                 + write.why().text() + ".",
-                        Advice.of("Correct the statement.")
-                                .as(write.isIncomplete() ? FixKind.COMPLETE_STATEMENT : FixKind.OTHER))
+                        "Correct the statement.")
+                .ofKind(write.isIncomplete() ? FaultKind.INCOMPLETE_STATEMENT : FaultKind.OTHER)
                 .keyed("unparsable", kind, write.why());
     }
 
     /** Whether a finding of {@link #unparsable} is about a statement that every database rejects. */
     public static boolean isIncomplete(Finding finding) {
-        return finding.rule() == Rule.UnparsableSql && finding.fixKind() == FixKind.COMPLETE_STATEMENT;
+        return finding.rule() == Rule.UnparsableSql && finding.faultKind() == FaultKind.INCOMPLETE_STATEMENT;
     }
 
     public static Diagnostic unverifiable(String kind, List<TableName> tables, SqlOrigin origin) {
@@ -257,6 +258,7 @@ public final class Messages {
                                                 : Advice.of(""))
                                 .append(withPredicate(": ", table, wording))
                                 .keyed("bind and compare"))
+                .ofKind(origin instanceof SqlOrigin.Code ? FaultKind.OTHER_EPOCH : FaultKind.OTHER)
                 .keyed(kind, reason.key());
     }
 
@@ -280,6 +282,7 @@ public final class Messages {
                                 .append(EPOCH_PARAMETER)
                                 .append(".")
                                 .keyed("bind"))
+                .ofKind(FaultKind.OTHER_EPOCH)
                 .keyed("bound", kind, value);
     }
 

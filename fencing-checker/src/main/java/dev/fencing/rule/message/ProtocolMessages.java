@@ -2,6 +2,7 @@ package dev.fencing.rule.message;
 
 import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.Protocol;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Rule;
@@ -89,6 +90,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                                 + (last.line() == 0 ? "" : ":" + last.line()) + ".",
                         follows ? alone.advice().as(FixKind.MEND_WORKER) : alone.advice(),
                         fault)
+                .ofKind(follows ? FaultKind.OTHER_STATEMENT : alone.faultKind())
                 .keyed(alone.key());
     }
 
@@ -99,6 +101,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                         alone.message() + " The holder may have a statement in " + fileName(path)
                                 + " that was not read.",
                         alone.advice().as(FixKind.MEND_OTHERS))
+                .ofKind(FaultKind.OTHER_STATEMENT)
                 .keyed(alone.key(), "unread", fileName(path));
     }
 
@@ -109,6 +112,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                         "This write ends a claim in " + wording.table(table.name())
                                 + " only if each statement of the holder notices it. Those are not in this compilation, so the build plugin decides.",
                         alone.advice().as(FixKind.RUN_PLUGIN))
+                .ofKind(FaultKind.UNSEEN_WORKER)
                 .keyed("out of view");
     }
 

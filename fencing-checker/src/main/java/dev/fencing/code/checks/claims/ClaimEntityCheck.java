@@ -35,6 +35,7 @@ import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -289,7 +290,7 @@ public final class ClaimEntityCheck {
             CheckResult purge = mayBePurge(use, table) ? rules.checkPurge(at.member(), use.at()) : CheckResult.empty();
             if (purge.findings().isEmpty() && !purge.sites().isEmpty()) {
                 purge.sites().forEach(findings::add);
-            } else if (purge.findings().stream().anyMatch(each -> each.fixKind().isElsewhere())) {
+            } else if (purge.findings().stream().anyMatch(each -> each.faultKind() == FaultKind.OTHER_STATEMENT)) {
                 report(new JobEntityFixes(write, declarations).besideWrongWorker(), write, findings);
             } else {
                 isProved(

@@ -2,7 +2,6 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.JobAdvice;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.commit.program.TransactionModel;
@@ -153,10 +152,8 @@ final class ClaimlessAdvice {
     }
 
     private boolean usesRuntime(Member member) {
-        TypedBody body = graph.body(member);
         return new Roles(graph.module()).takesEpoch(member)
-                || body.syntax().calls().stream()
-                        .anyMatch(call -> body.owner(call).startsWith("dev.fencing.runtime."));
+                || graph.body(member).callsRuntime();
     }
 
     private boolean runsClaim(Member member) {

@@ -11,6 +11,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Causality;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
@@ -89,7 +90,8 @@ final class JobEntityFixes {
      */
     Finding of(Finding statement, Optional<Gap> hint) {
         // javac takes a wrong worker for one that is out of its view.
-        FixKind kind = statement.fixKind() == FixKind.RUN_PLUGIN ? FixKind.MEND_WORKER : statement.fixKind();
+        boolean blamesWorker = statement.faultKind() == FaultKind.UNSEEN_WORKER;
+        FixKind kind = blamesWorker ? FixKind.MEND_WORKER : statement.fixKind();
         if (hint.isPresent()) {
             return facts.missingMarks(member)
                     .map(marks -> finding(subject() + ", but " + hint.get().problem() + ".", marks, FixKind.MARK_EPOCH))
@@ -104,13 +106,15 @@ final class JobEntityFixes {
                         Causality.Kind.COMPARISON,
                         facts.comparing(member).filter(any -> kind == FixKind.DEPENDS_ON_CALLER).stream())
                 .toList();
-        return found.depending(found.causality().sharing(shared));
+        return found.depending(found.causality().sharing(shared))
+                .ofKind(blamesWorker ? FaultKind.OTHER_STATEMENT : statement.faultKind());
     }
 
     /** Reports a delete that would be correct if the worker were. */
     Finding besideWrongWorker() {
         Finding alone = ofUnchecked();
-        return finding(alone.message(), alone.remedy().orElse(""), FixKind.MEND_OTHERS);
+        return finding(alone.message(), alone.remedy().orElse(""), FixKind.MEND_OTHERS)
+                .ofKind(FaultKind.OTHER_STATEMENT);
     }
 
     private String afterLock(Finding statement) {

@@ -12,6 +12,7 @@ import dev.fencing.code.state.Permissions;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.value.Callee;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Indirection;
@@ -47,7 +48,8 @@ public final class EpochCheck {
                                 !other.isForeign()
                                         ? FixKind.TAKE_EPOCH
                                         : body.module().hasClaims() ? FixKind.OTHER : FixKind.MARK_EPOCH);
-                Finding finding = problem.in(body.file());
+                Finding finding =
+                        problem.in(body.file()).ofKind(other.isForeign() ? FaultKind.OTHER : FaultKind.OTHER_EPOCH);
                 findings.add(
                         body.place(),
                         Set.of(),

@@ -13,15 +13,14 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Indirection;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -42,22 +41,15 @@ public final class OtherModules {
 
     private final TransactionModel model;
     private final Declarations tables;
-    private final Map<String, List<Finding>> beforeAdvice;
     private final Fixpoint<Member, Boolean> leavesView = new Fixpoint<>(this::leavesView);
 
-    /**
-     * {@code beforeAdvice} has the findings of each file as the checks gave them, because advice must not decide a
-     * verdict.
-     */
-    public OtherModules(TransactionModel model, Declarations tables, Map<String, List<Finding>> beforeAdvice) {
-        this.beforeAdvice = beforeAdvice;
+    public OtherModules(TransactionModel model, Declarations tables) {
         this.model = model;
         this.tables = tables;
     }
 
     /** Whether a body, a mapper file or a caller that javac cannot read may show the code to be correct. */
-    public boolean mayRefute(Finding advised, SourceFile file) {
-        Finding finding = asChecked(advised);
+    public boolean mayRefute(Finding finding, SourceFile file) {
         if (mayBeOfRequests(finding)) {
             return true;
         } else if (!usesOwnClaims()) {
@@ -87,13 +79,6 @@ public final class OtherModules {
         return new SkippedSources(model, tables, this, skipped);
     }
 
-    Finding asChecked(Finding advised) {
-        return beforeAdvice.getOrDefault(advised.path(), List.of()).stream()
-                .filter(each -> each.rule() == advised.rule() && each.start() == advised.start())
-                .findFirst()
-                .orElse(advised);
-    }
-
     /** A method without a caller in this module may be one that only the handlers of a later module call. */
     private boolean mayBeOfRequests(Finding finding) {
         List<CallPaths.Entry> entries = finding.paths().map(CallPaths::entries).orElse(List.of());
@@ -106,7 +91,7 @@ public final class OtherModules {
     }
 
     static boolean needsPlugin(Finding finding) {
-        return finding.fixKind() == FixKind.RUN_PLUGIN
+        return finding.faultKind() == FaultKind.UNSEEN_WORKER
                 || finding.indirection()
                         .filter(each -> each.role() == Indirection.Role.UNSEEN_USE)
                         .isPresent();
@@ -147,7 +132,7 @@ public final class OtherModules {
                 !tables.claims().isEmpty() && isOpen(member);
             // Only its body shows that a claim returns the entity with the new epoch.
             case EpochNotFromClaim ->
-                finding.fixKind() == FixKind.TAKE_EPOCH
+                finding.faultKind() == FaultKind.OTHER_EPOCH
                         && mayReadEpochOfEntity(finding, member)
                         && model.links().above(Stream.of(member)).stream()
                                 .flatMap(model::callees)

@@ -11,8 +11,8 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import java.util.HashSet;
@@ -52,10 +52,9 @@ public final class SkippedSources {
     }
 
     /** Whether a body or a caller in a skipped file may show the code to be correct. */
-    public boolean mayRefute(Finding advised, SourceFile file) {
-        Finding finding = others.asChecked(advised);
+    public boolean mayRefute(Finding finding, SourceFile file) {
         // A reaper or a cancel relies on the worker's statements, although neither calls the other.
-        if (OtherModules.needsPlugin(finding) || finding.fixKind().isElsewhere()) {
+        if (OtherModules.needsPlugin(finding) || finding.faultKind() == FaultKind.OTHER_STATEMENT) {
             return true;
         }
         Span at = new Span(finding.start(), finding.start());
@@ -71,13 +70,7 @@ public final class SkippedSources {
             case UnfencedAcknowledgement ->
                 others.mayWriteHeldRow(finding, member) && !isMeantToCheck(member) && mayBeFenced(finding, member);
             case UnfencedClaim -> mayBePartOfClaim(finding, member);
-            // No other code turns a constant into the epoch of a claim.
-            case EpochNotFromClaim ->
-                mayComeFromSkipped(finding, member)
-                        || (model.module().hasClaims()
-                                && (finding.fixKind() != FixKind.TAKE_EPOCH
-                                        || others.mayReadEpochOfEntity(finding, member))
-                                && touchesSkipped(member));
+            case EpochNotFromClaim -> mayComeFromSkipped(finding, member) || mayBeOfClaim(finding, member);
             case FencedResultIgnored ->
                 table.isEmpty()
                         && calleesAt(finding, member)
@@ -88,6 +81,14 @@ public final class SkippedSources {
             case UnverifiableEpoch, UnverifiableSql, UnusedAllowance -> touchesSkipped(member);
             default -> false;
         };
+    }
+
+    private boolean mayBeOfClaim(Finding finding, Member member) {
+        // No other code turns a constant into the epoch of a claim.
+        if (finding.faultKind() == FaultKind.OTHER_EPOCH && !others.mayReadEpochOfEntity(finding, member)) {
+            return false;
+        }
+        return model.module().hasClaims() && touchesSkipped(member);
     }
 
     /** Whether a rejected epoch is the result of skipped code that has a claim, and so may return its epoch. */
@@ -102,11 +103,7 @@ public final class SkippedSources {
                 .anyMatch(each -> model.claims(each)
                         || (each.hasBody()
                                 && (others.takesClaim(each)
-                                        || usesRuntime(model.graph().body(each)))));
-    }
-
-    private static boolean usesRuntime(TypedBody body) {
-        return body.syntax().calls().stream().anyMatch(call -> body.owner(call).startsWith("dev.fencing.runtime."));
+                                        || model.graph().body(each).callsRuntime())));
     }
 
     /** A method that is given the epoch, or that answers for a claim, is the check on which its callers rely. */
@@ -118,7 +115,7 @@ public final class SkippedSources {
     }
 
     private boolean mayBePartOfClaim(Finding finding, Member member) {
-        if (finding.fixKind() == FixKind.MARK_CLAIM) {
+        if (finding.faultKind() == FaultKind.UNMARKED_CLAIM) {
             // A repository's query needs no annotation if its callers have it.
             return !member.hasBody() && hasSkippedCaller(member);
         }

@@ -1,0 +1,19 @@
+package dev.fencing.rule;
+
+/**
+ * What a check has found, where a later verdict needs to know more than the rule. Unlike a {@link FixKind}, it stays
+ * the same when the fix is reworded. For internal use.
+ */
+public enum FaultKind {
+    OTHER,
+    /** The statement lacks a part, so that every database rejects it. */
+    INCOMPLETE_STATEMENT,
+    /** The statement relies on those of the worker, which javac does not see. */
+    UNSEEN_WORKER,
+    /** The statement relies on another one, which is wrong, missing or was not read. */
+    OTHER_STATEMENT,
+    /** The statement claims a job outside a {@code @ClaimStatement} method. */
+    UNMARKED_CLAIM,
+    /** The value that is used as the epoch is not that of a claim. */
+    OTHER_EPOCH
+}
