@@ -10,16 +10,17 @@ import java.util.stream.Stream;
 
 /**
  * Puts {@code Fence.TRANSACTION}, or {@code requestsMayWrite}, before the fix of one finding for each table. The
- * table's other findings follow that plan. It is applied after the baseline, so that the user sees that finding. This
- * type is internal.
+ * table's other findings advise the same fence. It is applied after the baseline, so that the user sees that finding.
+ * This type is internal.
  */
 public final class FenceChoice {
 
     /** The line after which the finding's own fix follows. */
     public static final String SECOND_WAY = "Or, with the epoch predicate:";
 
-    /** The rules whose fixes serve only the epoch predicate. */
+    /** The rules whose fixes, on a table with an epoch column, serve only the epoch predicate. */
     private static final Set<Rule> OF_PREDICATE = Set.of(
+            Rule.UnfencedWrite,
             Rule.EpochColumnMissing,
             Rule.EpochColumnNullable,
             Rule.MissingEpochPredicate,
@@ -62,39 +63,29 @@ public final class FenceChoice {
 
     public Finding apply(Finding finding) {
         String table = finding.table().orElse("");
+        boolean mayAdmitRequests = !guarded.contains(table);
         if (finding.fixKind() == FixKind.ADMIT_REQUESTS) {
-            return guarded.contains(table) || !isChosen(table, finding) ? finding : admittingRequests(table, finding);
-        }
-        String first = steps.get(table);
-        if (first == null || withPredicate.contains(table)) {
+            return mayAdmitRequests && isChosen(table, finding) ? admittingRequests(table, finding) : finding;
+        } else if (!steps.containsKey(table) || withPredicate.contains(table)) {
             return finding;
-        } else if (concerns(finding) && isChosen(table, finding)) {
-            return leadingWith(first, finding);
+        } else if (mayAdmitRequests && concerns(finding) && isChosen(table, finding)) {
+            return leadingWith(steps.get(table), SECOND_WAY, finding);
         }
         // The finding with the steps may be shown later, or be in the baseline, so this text does not refer to it.
-        return dependsOnFence(finding)
-                ? leadingWith(
-                        "First declare " + table
-                                + " with Fence.TRANSACTION, which needs no epoch column, and check again.",
-                        finding)
-                : finding;
+        String fence = mayAdmitRequests ? "Fence.TRANSACTION and requestsMayWrite" : "Fence.TRANSACTION";
+        String first = "First declare " + table + " with " + fence + ", and check again. It needs no epoch column.";
+        return dependsOnFence(finding) ? leadingWith(first, SECOND_WAY, finding) : finding;
     }
 
     private static boolean dependsOnFence(Finding finding) {
-        if (finding.fixKind() == FixKind.ALLOW_WRITE) {
-            // A migration needs its allowance under either fence.
-            return false;
-        }
-        return finding.rule() == Rule.UnfencedWrite || OF_PREDICATE.contains(finding.rule());
+        // A migration needs its allowance under either fence.
+        return finding.fixKind() != FixKind.ALLOW_WRITE && OF_PREDICATE.contains(finding.rule());
     }
 
-    private static Finding leadingWith(String first, Finding finding) {
+    private static Finding leadingWith(String first, String or, Finding finding) {
+        String second = finding.remedy().map(own -> "\n" + or + "\n" + own).orElse("");
         // An IDE must not apply the second way as if it were the only one.
-        return finding.advising(first
-                        + finding.remedy()
-                                .map(own -> "\n" + SECOND_WAY + "\n" + own)
-                                .orElse(""))
-                .withoutEdits();
+        return finding.advising(first + second).withoutEdits();
     }
 
     private boolean isChosen(String table, Finding finding) {
@@ -103,12 +94,8 @@ public final class FenceChoice {
 
     /** javac does not see the migrations, so the text keeps the condition. */
     private static Finding admittingRequests(String table, Finding finding) {
-        return finding.advising("If " + table
-                        + " needs no guards, add requestsMayWrite = true to its @FencedTable (as an option, "
-                        + table + ":-:TRANSACTION:requestsMayWrite). Its requests then need no annotation."
-                        + finding.remedy()
-                                .map(own -> "\nOr, for this write alone:\n" + own)
-                                .orElse(""))
-                .withoutEdits();
+        String first = "If " + table + " needs no guards, add requestsMayWrite = true to its @FencedTable (as an"
+                + " option, " + table + ":-:TRANSACTION:requestsMayWrite). Its requests then need no annotation.";
+        return leadingWith(first, "Or, for this write alone:", finding);
     }
 }

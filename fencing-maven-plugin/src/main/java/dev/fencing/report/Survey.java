@@ -106,7 +106,6 @@ public record Survey(
 
         /** Every claim has a lock or a condition, which protects no later write. Only the check can tell what does. */
         private boolean isUnprovedWorker() {
-
             return !isFenced()
                     && claimed.filter(table -> table.takeover() == InferredTable.Takeover.BY_AGE)
                             .isPresent();
@@ -332,14 +331,13 @@ public record Survey(
                 .anyMatch(job -> job.claimed().isEmpty()
                         && job.uses().stream()
                                 .anyMatch(use -> use.table().ofJobs().isEmpty()));
-        return "To protect a table, declare it, "
-                + (needsLease
-                        ? "annotate its jobs with @FencedJob and transactions = EACH"
-                                + (sureJobTables().isEmpty() ? "" : " unless they work on a job table")
-                                + ", get the lease table"
-                        : "let its workers check their claim in the transaction that writes it")
-                + ", and run the build. Requests need no annotation, and @NonJobWriter is only for other writers that are"
-                + " not jobs:";
+        String fence = needsLease
+                ? "annotate its jobs with @FencedJob and transactions = EACH"
+                        + (sureJobTables().isEmpty() ? "" : " unless they work on a job table")
+                        + ", add fencing-runtime-core, get the lease table"
+                : "let its workers check their claim in the transaction that writes it";
+        return "To protect a table, declare it as below, " + fence
+                + ", and run the build. Requests need no annotation, but a job that is started over HTTP does.";
     }
 
     /** Returns the other tables that the workers of a job table write. */

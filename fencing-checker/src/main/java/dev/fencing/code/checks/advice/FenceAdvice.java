@@ -28,7 +28,6 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +46,6 @@ import java.util.stream.Stream;
  * @param declaredSql gives the statements in a method's annotations or mapper file
  */
 public record FenceAdvice(CallGraph graph, Declarations declarations, Function<Callee, List<ParsedSql>> declaredSql) {
-
-    private static final String SET_UP =
-            "Add fencing-runtime-core, and run mvn fencing:migration -Dfencing.guardMode=none.";
 
     /** Offers the steps for each such table among some findings. */
     public void addTo(FenceChoice choice, List<Finding> findings) {
@@ -78,44 +74,45 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
                 .distinct()
                 .flatMap(this::codeAt)
                 .toList();
+        // A statement with the predicate may only lack its annotation.
+        if (statements.stream().anyMatch(each -> namesEpoch(each.member(), table))) {
+            return Optional.empty();
+        }
         List<Code> writes = statements.stream().flatMap(this::uses).toList();
-        if (statements.stream().anyMatch(each -> namesEpoch(each.member(), table))
-                || !writes.stream().allMatch(this::usesPoolOfJob)) {
+        // A lease fences only its own database.
+        if (!writes.stream().allMatch(this::usesPoolOfJob)) {
             return Optional.empty();
         }
         Set<Member> callers = Links.of(graph).above(writes.stream().map(Code::member), each -> !isSpringJob(each));
-        List<Member> jobs = callers.stream()
-                .filter(this::isSpringJob)
-                .sorted(Comparator.comparing(PathMessages::name))
-                .toList();
-        if (jobs.isEmpty() || callers.stream().anyMatch(this::hasOwnClaim)) {
+        if (callers.stream().noneMatch(this::isSpringJob) || callers.stream().anyMatch(this::hasOwnClaim)) {
             return Optional.empty();
         }
-        List<String> lines = new ArrayList<>(List.of("Declare " + declaration(table)
-                + ", if that table is in the job's database. Its writes can then stay as they are."));
-        JobAdvice advice = new JobAdvice(graph);
-        List<Member> unfenced = jobs.stream()
-                .filter(job -> new FencedJobMethods(graph).annotation(job).isEmpty())
-                .toList();
-        // Each job needs its own explanation, so the others are left to the next check.
-        Optional<Member> first =
-                unfenced.stream().filter(job -> takesAnnotation(job, callers)).findFirst();
-        if (!unfenced.isEmpty()) {
-            lines.add(first.map(job -> advice.annotate(job) + advice.consequence(job))
-                    .orElse("The next check says where to add @FencedJob."));
-        }
-        if (!advice.hasFencedJob()) {
-            lines.add(SET_UP);
-        }
-        return Optional.of(String.join("\n", lines)
-                + first.map(job -> advice.withoutLease(job, List.of(table.name().toString())))
-                        .orElse(""));
+        return Optional.of("Declare " + declaration(table) + ", if that table is in the job's database."
+                + " Its writes stay as they are." + leaseSteps(table.name().toString(), callers));
     }
 
     private String declaration(FencedTable table) {
+        String name = table.name().toString();
         return TableDeclarations.in(graph.module()).fenced(table.name()).isPresent()
-                ? "@FencedTable(value = \"" + table.name() + "\", fence = Fence.TRANSACTION)"
-                : table.name() + " with Fence.TRANSACTION (as an option, " + table.name() + ":-:TRANSACTION)";
+                ? "@FencedTable(value = \"" + name + "\", fence = Fence.TRANSACTION, requestsMayWrite = true)"
+                : name + " with Fence.TRANSACTION (as an option, " + name + ":-:TRANSACTION:requestsMayWrite)";
+    }
+
+    /** Names only one job, because each needs its own explanation. The others are left to the next check. */
+    private String leaseSteps(String table, Set<Member> callers) {
+        JobAdvice advice = new JobAdvice(graph);
+        String setUp = advice.setUpForTransaction(true);
+        List<Member> unfenced = callers.stream()
+                .filter(this::isSpringJob)
+                .filter(job -> new FencedJobMethods(graph).annotation(job).isEmpty())
+                .sorted(Comparator.comparing(PathMessages::name))
+                .toList();
+        for (Member job : unfenced) {
+            if (takesAnnotation(job, callers)) {
+                return "\n" + advice.annotate(job) + setUp + advice.withoutLease(job, List.of(table));
+            }
+        }
+        return unfenced.isEmpty() ? setUp : "\nThe next check says where to add @FencedJob." + setUp;
     }
 
     /** Under the new fence, the check follows the paths, and finds the right method in the harder cases too. */
@@ -145,18 +142,16 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
                         .anyMatch(call -> JobCode.of(graph.module()).holdsClaimAt(member, call));
     }
 
-    /** A statement with the predicate may only lack its annotation. */
     private boolean namesEpoch(Member member, FencedTable table) {
-        Stream<String> strings = graph.body(member)
-                .syntax()
-                .nodes(Expression.Text.class)
-                .map(each -> each.text().text());
+        BodySyntax syntax = graph.body(member).syntax();
+        Stream<String> strings =
+                syntax.nodes(Expression.Text.class).map(each -> each.text().text());
         Stream<String> declared = member.hasBody()
                 ? Stream.empty()
                 : declaredSql.apply(graph.module().methods().callee(member)).stream()
                         .map(each -> each.text().text());
-        Stream<String> names = graph.body(member).syntax().expressions().stream()
-                .flatMap(each -> Stream.of(Trees.nameOf(each), Trees.methodOf(each)));
+        Stream<String> names =
+                syntax.expressions().stream().flatMap(each -> Stream.of(Trees.nameOf(each), Trees.methodOf(each)));
         // An entity's attribute has the column's name in camel case.
         Pattern epoch =
                 Pattern.compile(Pattern.quote(table.epochColumn()).replace("_", "\\E_?\\Q"), Pattern.CASE_INSENSITIVE);

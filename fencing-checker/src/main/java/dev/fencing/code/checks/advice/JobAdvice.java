@@ -49,13 +49,21 @@ public record JobAdvice(CallGraph graph) {
         return hasFencedJob() ? "" : "\n" + SET_UP;
     }
 
+    /** The same for {@code Fence.TRANSACTION}. Without {@code requestsMayWrite}, the goal would also add guards. */
+    String setUpForTransaction(boolean requestsMayWrite) {
+        String text = "\nAdd fencing-runtime-core. Run mvn fencing:migration%s, or without migrations set"
+                + " fencing.runtime.create-lease-table=true.";
+        return hasFencedJob() ? "" : text.formatted(requestsMayWrite ? "" : " -Dfencing.guardMode=none");
+    }
+
     boolean hasFencedJob() {
         return graph.inFilesWith("FencedJob").anyMatch(new FencedJobMethods(graph)::isJob);
     }
 
-    /** Returns the step that gives a method its lease. */
+    /** Returns the step that gives a method its lease, and what that changes. */
     String annotate(Member member) {
-        return "Annotate " + PathMessages.name(member) + " with " + annotation(member) + "." + changeResult(member);
+        return "Annotate " + PathMessages.name(member) + " with " + annotation(member) + "." + changeResult(member)
+                + consequence(member);
     }
 
     /** Returns the annotation for the method itself. */
@@ -68,10 +76,10 @@ public record JobAdvice(CallGraph graph) {
 
     /** Returns what that annotation changes, after a space. */
     String consequence(Member member) {
-        if (waits(member)) {
-            return !key(member).isEmpty()
-                    ? " Calls with one key then take turns."
-                    : listens(member) ? ALL_CONSUMERS : ALL_CALLS;
+        if (!key(member).isEmpty()) {
+            return " Calls with one key then take turns.";
+        } else if (waits(member)) {
+            return listens(member) ? ALL_CONSUMERS : ALL_CALLS;
         } else if (!member.method().isVoid()) {
             return " An overlapping call then throws.";
         }
@@ -82,14 +90,15 @@ public record JobAdvice(CallGraph graph) {
 
     /** Returns the alternative for work that a lease may harm, on a new line. It needs {@code Fence.TRANSACTION}. */
     String withoutLease(Member member, List<String> tables) {
-        if (waits(member) && !(listens(member) && LeaseKeys.of(graph).onlyInserts(member))) {
+        boolean onlyInserts = listens(member) && LeaseKeys.of(graph).onlyInserts(member);
+        // Waiting loses no work, so an exemption is worth its risk only if nothing can be overwritten.
+        if (waits(member) && !onlyInserts) {
             return "";
         }
-        return "\nOr, "
-                + (waits(member)
-                        ? "because it only inserts"
-                        : "if each instance must run it, as for data in memory or SKIP LOCKED")
-                + ", give " + PathMessages.name(member) + " "
+        String reason = onlyInserts
+                ? "because it only inserts"
+                : "if each instance must run it, as for data in memory or SKIP LOCKED";
+        return "\nOr, " + reason + ", give " + PathMessages.name(member) + " "
                 + PathMessages.language(member).nonJobWriter(tables, true)
                 + "." + WriterAdvice.effect(true) + " A stale run can then write; see 'explain scheduled-jobs'.";
     }
@@ -107,10 +116,11 @@ public record JobAdvice(CallGraph graph) {
         return JobCode.of(graph.module()).calledAs(member).equals(Optional.of(JobCode.Kind.LISTENER));
     }
 
+    /** Returns the end of the lease's name, such as <code>-#{#id}</code>, or an empty text for a constant name. */
     private String key(Member member) {
-        return !takesData(member) || isHandler(member) || lockName(member).isPresent()
-                ? ""
-                : LeaseKeys.of(graph).suffix(member);
+        boolean hasKey =
+                takesData(member) && !isHandler(member) && lockName(member).isEmpty();
+        return hasKey ? LeaseKeys.of(graph).suffix(member) : "";
     }
 
     /** A dispatcher passes its handlers an optional setting, and a name with a null in it fails the call. */

@@ -188,7 +188,7 @@ public final class PathFixes {
                     .map(job -> route.start() == Start.LISTENER && !jobs.takesData(job)
                             ? "Annotate " + PathMessages.name(job) + " with " + jobs.takingTurns(job) + "."
                                     + JobAdvice.ALL_CONSUMERS
-                            : annotate(job))
+                            : jobs.annotate(job))
                     .sorted()
                     .collect(Collectors.joining("\n"));
         } else if (route.isMoved() && (route.lacksLease() || isWarning)) {
@@ -196,12 +196,13 @@ public final class PathFixes {
                     ? forEach(routes)
                     : handOffs.ownLease(route.step().member());
         }
-        Optional<String> inJob =
-                Set.of(Start.UNKNOWN, Start.REQUEST, Start.EVENT).contains(route.start()) && !route.foreign()
-                        ? handOffs.forEntryPoint(route.first().member())
-                        : Optional.empty();
-        if (inJob.isPresent()) {
-            return inJob.get() + (reach.isCovered() ? "" : "\nOr, if no job does, " + declare(route, chain, false));
+        // A job may trigger what looks like an entry point, such as its fallback or an entity listener.
+        if (!route.foreign()
+                && Set.of(Start.UNKNOWN, Start.REQUEST, Start.EVENT).contains(route.start())) {
+            Optional<String> inJob = handOffs.forEntryPoint(route.first().member());
+            if (inJob.isPresent()) {
+                return inJob.get() + (reach.isCovered() ? "" : "\nOr, if no job does, " + declare(route, chain, false));
+            }
         }
         return switch (route.start()) {
             case JOB -> stay(chain);
@@ -213,7 +214,7 @@ public final class PathFixes {
                 startJob(route)
                         + (messages.handOff(chain.subList(1, chain.size())).isPresent()
                                 ? "\n" + stay(chain)
-                                : withoutLease(route));
+                                : afterStart(route));
             case NON_JOB, REQUEST, HANDLER, EVENT -> Names.capitalize(declare(route, chain, false));
             case UNCALLED -> messages.isOnOtherPool(chain) ? USE_POOL : startJob(route);
             case UNKNOWN -> ofUnknown(route, chain);
@@ -349,20 +350,22 @@ public final class PathFixes {
                                 : declare(route, chain, certain));
     }
 
-    /** The exemption covers only a whole method, and must name all of its tables. */
-    private String withoutLease(ReportedPath route) {
+    /** Returns the lines after {@link #startJob}: what a first job needs, and the alternative without a lease. */
+    private String afterStart(ReportedPath route) {
         Member member = route.first().member();
-        if (hasOnlyOwnClaims
-                || route.foreign()
-                || route.start() == Start.STEP
-                || isPart(route)
-                || route.step().reach().cover() == Reach.Cover.IMPOSSIBLE
-                || route.step().reach().table().hasEpochColumn()) {
+        Reach reach = route.step().reach();
+        if (hasOnlyOwnClaims || reach.table().hasEpochColumn()) {
             return "";
         }
-        return jobs.withoutLease(
-                member,
-                paths.steps(member).stream().map(PathStep::table).distinct().toList());
+        boolean hasSpring = !SpringPresence.of(graph).isAbsent(member);
+        String setUp = hasSpring ? jobs.setUpForTransaction(reach.table().requestsMayWrite()) : "";
+        // The exemption covers only a whole method, and must name all of its tables.
+        boolean isWholeMethod = !route.foreign() && route.start() != Start.STEP && !isPart(route);
+        if (!isWholeMethod || reach.cover() == Reach.Cover.IMPOSSIBLE) {
+            return setUp;
+        }
+        Stream<String> tables = paths.steps(member).stream().map(PathStep::table);
+        return setUp + jobs.withoutLease(member, tables.distinct().toList());
     }
 
     /** Returns how to keep a write in its job. */
@@ -395,7 +398,7 @@ public final class PathFixes {
             return "Launch the batch job in a method with " + jobs.forLauncher(member)
                     + ", and run its steps on that thread." + JobAdvice.ONE_INSTANCE;
         } else if (isPart(route)) {
-            return wholeCallback(route).map(this::annotate).orElseGet(() -> jobs.moveOneUnit(member));
+            return wholeCallback(route).map(jobs::annotate).orElseGet(() -> jobs.moveOneUnit(member));
         }
         FencedJobMethods methods = new FencedJobMethods(graph);
         if (methods.isLifecycleCallback(member)) {
@@ -409,11 +412,8 @@ public final class PathFixes {
             return "Annotate the method that begins the work, in the other module, with " + jobs.forLauncher(member)
                     + ".";
         }
-        return annotate(member) + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
-    }
-
-    private String annotate(Member job) {
-        return jobs.annotate(job) + jobs.consequence(job);
+        return jobs.annotate(member)
+                + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
     }
 
     /** Returns the method of another bean that does all the work of a scheduled callback, as in {@code bean::run}. */
