@@ -26,12 +26,15 @@ final class Cleanup {
     /** A pass may only prepare the next one, as when it breaks a cycle of foreign keys or fires a trigger. */
     private static final int PASSES_WITHOUT_PROGRESS = 3;
 
+    /** The SQLSTATEs of PostgreSQL, MySQL and H2. */
+    private static final List<String> ACCESS_DENIED = List.of("42501", "42000", "90096");
+
     private final Observer observer;
     private final Database database;
     private final boolean restores;
     private final Map<Table, String> refusals = new HashMap<>();
 
-    /** Skipping triggers skips foreign keys too. This maps each query for orphans to its earlier result. */
+    /** Skipping triggers skips foreign keys too. So each query for orphans is kept with its result, and run again. */
     private final Map<String, List<String>> orphans = new HashMap<>();
 
     private Cleanup(Observer observer, boolean restores) {
@@ -263,7 +266,7 @@ final class Cleanup {
                     + remedy;
         } else if (state == null) {
             return "a trigger, rule or policy of " + table.name() + " skips or alters an insert or delete" + remedy;
-        } else if (state.matches("42501|42000|90096")) {
+        } else if (ACCESS_DENIED.contains(state)) {
             return "the database user lacks a privilege on " + table.name();
         } else if (isDelete && state.startsWith("23") && !table.references().isEmpty()) {
             return "a foreign key of "

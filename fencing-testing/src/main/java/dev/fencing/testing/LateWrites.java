@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A's writes under the epoch predicate after it had lost its job. One that stays needs an older epoch than B's. */
+/**
+ * The writes that worker A has made under the epoch predicate after it had lost its job. Such a write is harmless if B
+ * replaces it. One that stays must have an older epoch than B's.
+ */
 final class LateWrites {
 
-    /** {@code epochs} has the columns that may be the row's epoch. {@code lacksOwn} is true if none has A's. */
-    record Unreplaced(Table table, Map<String, String> epochs, boolean lacksOwn, Set<String> jobOfB, Story story) {}
+    /** {@code epochs} has each column that may be the row's epoch, and {@code jobOfB} the values of B's job. */
+    record Unreplaced(
+            Table table, Map<String, String> epochs, boolean lacksEpochOfA, Set<String> jobOfB, Story story) {}
 
     final Set<Table> tables = new HashSet<>();
     final List<Change> changesOfB = new ArrayList<>();
@@ -23,7 +27,8 @@ final class LateWrites {
                     .filter(each -> isConstant(late.table, each))
                     .count();
             boolean isOfB = constants > 0 || late.epochs.values().stream().anyMatch(late.jobOfB::contains);
-            if (constants == late.epochs.size() || (late.lacksOwn && isOfB)) {
+            // Either B stores the same in every candidate column, or A has stored one of B's values and not its epoch.
+            if (constants == late.epochs.size() || (late.lacksEpochOfA && isOfB)) {
                 throw new AssertionError("Worker A changed " + late.table.name()
                         + " after it had lost its job, and B did not replace that. A stored no older epoch than B's."
                         + " Store the epoch that the claim returned, and do not read it again." + late.story);

@@ -282,8 +282,10 @@ final class Replay {
         List<Change> early =
                 Actor.changesOf(a.commits).stream().filter(this::mayPrecedeB).toList();
         Set<String> jobOfB = Set.copyOf(journal.jobRow().orElse(Map.of()).values());
+        // A number that B's claim has changed in the job may be the epoch.
         List<String> epochsOfA = since(asExpired).columns().stream()
-                .map(each -> lease.isTime(each) ? "" : asExpired.getOrDefault(each, ""))
+                .filter(each -> !lease.isTime(each))
+                .map(each -> asExpired.getOrDefault(each, ""))
                 .filter(each -> each.matches("\\d+"))
                 .toList();
         story.add("A", "COMMITS", early);
@@ -303,12 +305,8 @@ final class Replay {
             }
             Change last = early.stream().filter(change::isOfSameRow).reduce(change, (first, next) -> next);
             if (last.after().isPresent() && successor.isPresent()) {
-                // The epoch's column is not declared, but the predicate usually shows it.
-                Map<String, String> epochs = new HashMap<>(last.after().get());
-                Predicate<String> isCompared = name -> a.steps.stream().anyMatch(s -> s.compares(last.table(), name));
-                boolean hasPredicate = epochs.keySet().stream().anyMatch(isCompared);
-                List<String> key = last.table().key();
-                epochs.keySet().removeIf(hasPredicate ? isCompared.negate() : key::contains);
+                Map<String, String> epochs =
+                        possibleEpochs(a, last.table(), last.after().get());
                 boolean epochIsOfClaim = !epochsOfA.isEmpty() && !a.hasReadSequence;
                 boolean lacksOwn = epochIsOfClaim && epochsOfA.stream().noneMatch(epochs::containsValue);
                 late.unreplaced.add(new LateWrites.Unreplaced(last.table(), epochs, lacksOwn, jobOfB, story));
@@ -316,6 +314,15 @@ final class Replay {
             notCovered.add("A changed " + change.table().name()
                     + " after it had lost the job, and no worker replaced that change.");
         }
+    }
+
+    /** The epoch's column is not declared. The predicate usually shows it, and otherwise it is any but the key. */
+    private static Map<String, String> possibleEpochs(Actor a, Table table, Map<String, String> row) {
+        Map<String, String> cells = new HashMap<>(row);
+        Predicate<String> isCompared = name -> a.steps.stream().anyMatch(each -> each.compares(table, name));
+        boolean hasPredicate = cells.keySet().stream().anyMatch(isCompared);
+        cells.keySet().removeIf(hasPredicate ? isCompared.negate() : table.key()::contains);
+        return cells;
     }
 
     /** A fence that compares the name of an instance cannot hold if one instance plays both workers. */

@@ -95,6 +95,7 @@ record Step(Kind kind, String sql, List<String> frames, Sender sender) {
         return has("\\b(UPDATE|INTO|DELETE FROM) (\\S+\\.)?\\W?NAME\\b", table.simpleName());
     }
 
+    /** Whether it requires the column to be less than a value, as in {@code epoch < ?} or {@code ? > epoch}. */
     boolean compares(Table table, String column) {
         return names(table) && has("\\bNAME\\W?(, ?-?\\d+\\))? ?<(?!>)|(?<!<)>=? ?(\\S+\\.)?\\W?NAME\\b", column);
     }

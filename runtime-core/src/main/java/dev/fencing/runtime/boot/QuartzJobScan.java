@@ -26,9 +26,7 @@ import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
 
-/**
- * Searches the application's packages for a Quartz job with {@code @FencedJob}, since such a job need not be a bean.
- */
+/** Searches the application's packages for a Quartz job with {@code @FencedJob}, which need not be a bean. */
 final class QuartzJobScan {
 
     /** The name of a bean that records a match. Unlike a condition's outcome, it survives ahead-of-time processing. */

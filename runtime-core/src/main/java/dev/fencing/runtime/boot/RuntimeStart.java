@@ -24,7 +24,7 @@ import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 /**
- * Decides whether an application starts although a bean of the runtime cannot be created. These do:
+ * Lets these applications start even if a bean of the runtime cannot be created:
  *
  * <ul>
  *   <li>a test with {@code allow-fixtures} that has no pool, no reachable database or an unsupported one;

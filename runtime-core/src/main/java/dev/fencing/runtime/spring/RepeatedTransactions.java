@@ -44,7 +44,7 @@ final class RepeatedTransactions implements BeanPostProcessor {
             }
         };
         for (Advisor advisor : outer.getAdvisors()) {
-            // Without advice that only the outer proxy has, the job would lose its transaction.
+            // Advice that the inner proxy lacks must stay, or the job would lose its transaction.
             if (advisor instanceof PointcutAdvisor copy
                     && JobProxy.beginsTransaction(copy)
                     && inner.indexOf(copy) >= 0) {

@@ -23,8 +23,8 @@ import javax.sql.DataSource;
  * So the table begins with a {@linkplain Purge floor}: the database's time in microseconds. No name is claimed a
  * million times a second, so that is above every earlier epoch, unless the clock has been set back.
  *
- * <p>Both appear in one statement. Running instances therefore never see the table without its floor, and an instance
- * that is paused midway blocks no other.
+ * <p>One statement creates the table and its floor. Running instances therefore never see only the table, and an
+ * instance that is paused midway blocks no other.
  */
 public record NewLeaseTable(DataSource dataSource) {
 
@@ -81,8 +81,7 @@ public record NewLeaseTable(DataSource dataSource) {
             String inlineIndex = index.replace("CREATE ", "").replace(" ON " + SHIPPED_NAME, "");
             return run(connection, "%s, %s) %s".formatted(columns, inlineIndex, FLOOR.formatted(MYSQL_CLOCK)));
         }
-        // H2 shows a new table to other sessions before its rows, so the table gets its name only when it has the
-        // floor.
+        // H2 shows a new table to other sessions before its rows, so fill it under another name.
         String draft = SHIPPED_NAME + "_" + UUID.randomUUID().toString().replace("-", "");
         run(connection, table.replace(SHIPPED_NAME, draft) + " AS " + FLOOR.formatted(CLOCK));
         Jdbc.Cleanup dropDraft = () -> run(connection, "DROP TABLE IF EXISTS " + draft);

@@ -2,9 +2,7 @@ package dev.fencing.runtime.internal.startup;
 
 import java.util.List;
 
-/**
- * Detects test runners on the call stack. Their jars prove nothing, since a production class path may have them too.
- */
+/** Detects test runners on the call stack, because their jars may be on a production class path too. */
 public final class TestRunners {
 
     private static final List<String> PACKAGES =
