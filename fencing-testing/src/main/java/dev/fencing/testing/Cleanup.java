@@ -26,9 +26,6 @@ final class Cleanup {
     /** A pass may only prepare the next one, as when it breaks a cycle of foreign keys or fires a trigger. */
     private static final int PASSES_WITHOUT_PROGRESS = 3;
 
-    /** The SQLSTATEs of PostgreSQL, MySQL and H2. */
-    private static final List<String> ACCESS_DENIED = List.of("42501", "42000", "90096");
-
     private final Observer observer;
     private final Database database;
     private final boolean restores;
@@ -266,7 +263,8 @@ final class Cleanup {
                     + remedy;
         } else if (state == null) {
             return "a trigger, rule or policy of " + table.name() + " skips or alters an insert or delete" + remedy;
-        } else if (ACCESS_DENIED.contains(state)) {
+        } else if (List.of("42501", "42000", "90096").contains(state)) {
+            // PostgreSQL, MySQL and H2 each have their own state for this.
             return "the database user lacks a privilege on " + table.name();
         } else if (isDelete && state.startsWith("23") && !table.references().isEmpty()) {
             return "a foreign key of "

@@ -69,9 +69,8 @@ public record JobAdvice(CallGraph graph) {
     /** Returns the annotation for the method itself. */
     String annotation(Member member) {
         // A skipped run has no result to return.
-        return annotation(
-                lease(member) + key(member),
-                waits(member) ? "WAIT" : member.method().isVoid() ? "" : "THROW");
+        String ifTaken = waits(member) ? "WAIT" : member.method().isVoid() ? "" : "THROW";
+        return annotation(lease(member) + key(member), ifTaken);
     }
 
     /** Returns what that annotation changes, after a space. */
