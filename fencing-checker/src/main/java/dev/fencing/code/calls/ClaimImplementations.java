@@ -12,10 +12,11 @@ import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** Finds the code that implements a {@code @ClaimStatement} method. Callers take its result for a claim too. */
 public final class ClaimImplementations {
@@ -30,16 +31,13 @@ public final class ClaimImplementations {
         for (Member claim : EpochTypes.of(module).claimMethods()) {
             Callee declared = module.methods().callee(claim);
             // A repository may implement the method by declaring it again, with a query.
-            Stream.concat(
-                            module.implementations().overrides(declared).stream(),
-                            graph.subtypes(claim.className()).flatMap(type -> graph.selected(type, declared).stream()))
-                    .distinct()
-                    .filter(each -> !module.methods().callee(each).claims())
-                    .forEach(each -> add(
-                            claim,
-                            each,
-                            each.method().span(),
-                            graph.results(each).map(Mention::at).toList()));
+            Set<Member> methods = new LinkedHashSet<>(module.implementations().overrides(declared));
+            graph.subtypes(claim.className()).forEach(type -> methods.addAll(graph.selected(type, declared)));
+            methods.removeIf(each -> module.methods().callee(each).claims());
+            for (Member each : methods) {
+                List<Expression> results = graph.results(each).map(Mention::at).toList();
+                add(claim, each, each.method().span(), results);
+            }
             if (claim.hasBody()) {
                 continue;
             }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -184,17 +185,17 @@ public final class EpochRequirements {
 
     /** Returns what a method's marks require, including those of the methods that it overrides. */
     public List<Requirement> marks(Member method) {
-        return own.computeIfAbsent(
-                method,
-                key -> graph.withOverridden(method)
-                        .flatMap(each -> callee(each).epochs().stream())
-                        .sorted()
-                        .distinct()
-                        .filter(position ->
-                                !Names.isToken(callee(method).parameterTypes().get(position)))
-                        .map(position ->
-                                new Requirement(new MethodParameter(method, position), method.className(), false))
-                        .toList());
+        return own.computeIfAbsent(method, key -> {
+            Set<Integer> positions = new TreeSet<>();
+            graph.withOverridden(method)
+                    .forEach(each -> positions.addAll(callee(each).epochs()));
+            // Only the runtime can make a token.
+            positions.removeIf(
+                    i -> Names.isToken(callee(method).parameterTypes().get(i)));
+            return positions.stream()
+                    .map(i -> new Requirement(new MethodParameter(method, i), method.className(), false))
+                    .toList();
+        });
     }
 
     private List<Requirement> ofCallers(Member method) {

@@ -50,13 +50,11 @@ record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWr
     }
 
     private void checkRequests(SourceFile file, FileFindings findings) {
+        String message = "requestsMayWrite needs Fence.TRANSACTION, because a request has no epoch for the predicate.";
+        String fix =
+                "Add fence = Fence.TRANSACTION. Or remove requestsMayWrite, and annotate the requests' writes with @NonJobWriter.";
         TableDeclarations.withInvalidRequestsMayWrite(module, file)
-                .forEach(declaration -> findings.put(new Problem(
-                                Rule.InvalidAllowance,
-                                declaration.span(),
-                                "requestsMayWrite needs Fence.TRANSACTION, because a request has no epoch for the predicate.",
-                                "Add fence = Fence.TRANSACTION. Or remove requestsMayWrite, and annotate the requests' writes with @NonJobWriter.")
-                        .in(file)));
+                .forEach(each -> findings.put(new Problem(Rule.InvalidAllowance, each.span(), message, fix).in(file)));
     }
 
     /** A declared name may come from a naming strategy, but not if native SQL uses the name in the mapping. */

@@ -228,13 +228,9 @@ final class EpochSources {
         Optional<String> arbiter = module.methods().externalArbiter(claim);
         if (arbiter.isPresent()) {
             // Two methods may describe one sequence in different words.
-            return Optional.of(new Counter(
-                    EpochCounters.drawnIn(sql(claim))
-                            .flatMap(Counter::shared)
-                            .map(Counter::name)
-                            .orElse('"' + arbiter.get() + '"'),
-                    false,
-                    "draw every token from one sequence"));
+            Optional<Counter> sequence = EpochCounters.drawnIn(sql(claim)).flatMap(Counter::shared);
+            String name = sequence.map(Counter::name).orElse('"' + arbiter.get() + '"');
+            return Optional.of(new Counter(name, false, "draw every token from one sequence"));
         }
         List<String> named = module.strings(annotation, "value", claim.in());
         String sql = sql(claim);

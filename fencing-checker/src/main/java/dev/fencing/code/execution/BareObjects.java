@@ -24,6 +24,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -93,14 +94,10 @@ public final class BareObjects {
         // All subclasses share the search for the this of their base class.
         String declared = graph.body(origin.member()).type(origin.at()).name();
         String searched = module.areRelated(declared, type) ? declared : type;
+        Predicate<Mention> ends = value -> isOtherObject(value) || isThisOfSubclass(value, searched);
         return calls.computeIfAbsent(
                         origin.at(),
-                        key -> ForeignFlow.calls(
-                                module,
-                                origin,
-                                Optional.of(searched),
-                                value -> isOtherObject(value) || isThisOfSubclass(value, searched),
-                                budgets.get()))
+                        key -> ForeignFlow.calls(module, origin, Optional.of(searched), ends, budgets.get()))
                 .map(all -> all.stream().filter(each -> mayBe(each, type)).toList());
     }
 

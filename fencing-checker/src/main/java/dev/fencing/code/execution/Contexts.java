@@ -38,13 +38,12 @@ public final class Contexts {
 
         /** Returns the reason of the non-job writer or request that may write a table here. */
         public Optional<String> reason(FencedTable table) {
-            return start.isBackground()
-                    ? Optional.empty()
-                    : new WriteContext(false, false, nonJobTables)
-                            .nonJobReason(table.name())
-                            .or(() -> inRequest && table.requestsMayWrite()
-                                    ? Optional.of("requests may write this table")
-                                    : Optional.empty());
+            if (start.isBackground()) {
+                return Optional.empty();
+            }
+            Optional<String> declared = new WriteContext(false, false, nonJobTables).nonJobReason(table.name());
+            boolean isOfRequest = declared.isEmpty() && inRequest && table.requestsMayWrite();
+            return isOfRequest ? Optional.of("requests may write this table") : declared;
         }
 
         private Context as(Start other) {

@@ -119,15 +119,13 @@ final class MethodVariables {
 
     /** Returns {@code getId} for {@code rows.map(Mail::getId)}, if that is a method of each row. */
     Optional<String> accessorOf(Expression.Call step) {
-        return step.name().equals("map")
-                        && step.arguments().size() == 1
-                        && step.arguments().get(0) instanceof Expression.Reference getter
-                        && body.types()
-                                .named(getter.target())
-                                .equals(Optional.of(
-                                        body.type(body.receiver(step)).content().name()))
-                ? Optional.of(getter.name())
-                : Optional.empty();
+        if (!step.name().equals("map")
+                || step.arguments().size() != 1
+                || !(step.arguments().get(0) instanceof Expression.Reference getter)) {
+            return Optional.empty();
+        }
+        String row = body.type(body.receiver(step)).content().name();
+        return body.types().named(getter.target()).filter(row::equals).map(type -> getter.name());
     }
 
     private static boolean mayAddElement(Expression.Call call) {

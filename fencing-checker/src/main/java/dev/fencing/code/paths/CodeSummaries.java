@@ -117,22 +117,14 @@ public final class CodeSummaries {
                         .map(hole ->
                                 computed(member.in().file(), hole, callers).orElseGet(() -> operation(member, at)));
         List<String> computed = code.toList();
+        Stream<String> hashes = Stream.concat(sql.stream().map(StatementDigest::hash), computed.stream());
+        String hash = StatementDigest.of(hashes.distinct()).hash();
+        String longest = sql.stream()
+                .map(StatementDigest::text)
+                .max(Comparator.comparingInt(String::length))
+                .orElse("");
         return new CodeSummary(
-                name(member),
-                StatementDigest.of(Stream.concat(sql.stream().map(StatementDigest::hash), computed.stream())
-                                .distinct())
-                        .hash(),
-                sql.stream()
-                        .map(StatementDigest::text)
-                        .max(Comparator.comparingInt(String::length))
-                        .orElse(""),
-                opaque,
-                "",
-                Optional.empty(),
-                List.of(),
-                "",
-                List.of(),
-                computed);
+                name(member), hash, longest, opaque, "", Optional.empty(), List.of(), "", List.of(), computed);
     }
 
     /** Hashes the expression that supplies the part of a statement at a position. */

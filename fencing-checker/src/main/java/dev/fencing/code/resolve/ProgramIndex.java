@@ -388,6 +388,14 @@ public final class ProgramIndex {
         return type(qualified).stream().flatMap(in -> hierarchy(in).stream());
     }
 
+    /** Returns the fields of an object, including those that it inherits from the sources. */
+    public List<KnownField> instanceFields(String qualified) {
+        return hierarchyOf(qualified)
+                .flatMap(Known::fields)
+                .filter(each -> !each.isStatic())
+                .toList();
+    }
+
     /** Returns the string, or the strings of an array, that an annotation element holds. */
     public List<String> strings(Expression value, Known in) {
         return constants.evaluate(this, value, in);

@@ -100,14 +100,12 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
 
     /** In an anonymous or local class, {@code this} is another object. */
     private boolean isOnItself(Expression.Call call) {
+        String own = body.types().member().className();
         return body.typed().receiver(call) instanceof Expression.Name name
                 && Trees.isItself(name)
                 && body.types().syntax().enclosingClosures(call).allMatch(Trees::isFunction)
-                && body.callees()
-                        .of(call)
-                        .filter(each ->
-                                body.module().isSubtype(body.types().member().className(), each.owner()))
-                        .isPresent();
+                && body.callees().of(call).stream()
+                        .anyMatch(each -> body.module().isSubtype(own, each.owner()));
     }
 
     private Optional<String> passedJob(Expression.Call call) {

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Lets a job go on after a write has changed nothing, if a query shows that the row is deleted and not newer.
@@ -87,15 +88,15 @@ record DeletedRowLookup(RowOfCall rows, MethodState body) implements DeletedRows
     private boolean follows(Expression write, Found found) {
         Span query = found.query().span();
         TypedBody typed = body.typed();
-        return write.span().end() <= query.start()
-                && typed.syntax()
-                        .nodes(Statement.Loop.class)
-                        .allMatch(loop ->
-                                loop.span().contains(query) == loop.span().contains(write.span()))
-                && found.row().key().values().stream()
-                        .flatMap(Optional::stream)
-                        .allMatch(value -> value.isKeptIn(
-                                typed, new Span(write.span().start(), query.end()), List.of(write, found.query())));
+        Stream<Span> loops = typed.syntax().nodes(Statement.Loop.class).map(Statement.Loop::span);
+        if (query.start() < write.span().end()
+                || loops.anyMatch(loop -> loop.contains(query) != loop.contains(write.span()))) {
+            return false;
+        }
+        Span between = new Span(write.span().start(), query.end());
+        return found.row().key().values().stream()
+                .flatMap(Optional::stream)
+                .allMatch(value -> value.isKeptIn(typed, between, List.of(write, found.query())));
     }
 
     private Optional<Found> evaluate(Expression code, Set<Member> callers) {

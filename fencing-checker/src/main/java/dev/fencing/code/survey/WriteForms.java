@@ -25,6 +25,7 @@ import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -145,13 +146,10 @@ final class WriteForms {
         }
         // A new object with an assigned id replaces the row that has this id, unless the id is new too.
         List<Entity> saved = entitiesOf(write.reach().table().name());
-        return !saved.isEmpty()
-                        && saved.stream()
-                                .allMatch(entity -> (name.startsWith("save")
-                                                && orm.entities().isInsertedWhenNew(entity))
-                                        || hasNewKey(write.member(), call, entity))
-                ? Form.INSERTS
-                : Form.BY_KEY;
+        Predicate<Entity> isNew =
+                entity -> (name.startsWith("save") && orm.entities().isInsertedWhenNew(entity))
+                        || hasNewKey(write.member(), call, entity);
+        return !saved.isEmpty() && saved.stream().allMatch(isNew) ? Form.INSERTS : Form.BY_KEY;
     }
 
     /** If no code is seen to assign the key, it may get any value. */

@@ -32,11 +32,9 @@ record Repetition(BodyTypes types) {
         BodySyntax syntax = types.syntax();
         Span made = syntax.variable(value).map(LocalVariable::span).orElse(value.span());
         Stream<Span> closures = syntax.enclosingClosures(use)
-                .filter(closure -> !runsOnce(closure)
-                        && !(exceptInBatch
-                                && syntax.consumer(closure)
-                                        .filter(this::usesCollection)
-                                        .isPresent()))
+                .filter(closure -> !runsOnce(closure))
+                .filter(closure ->
+                        !exceptInBatch || syntax.consumer(closure).stream().noneMatch(this::usesCollection))
                 .map(Expression::span);
         return Stream.concat(loops(use, loop -> !(exceptInBatch && isOverCollection(loop))), closures)
                 .anyMatch(around -> around.contains(use.span()) && !around.contains(made));

@@ -11,7 +11,7 @@ import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Write;
-import java.util.ArrayList;
+import dev.fencing.write.Writes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,15 +155,7 @@ record NewRow(
     }
 
     private boolean takeoverUsesSequence() {
-        List<Assignment> assignments = new ArrayList<>();
-        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {
-            assignments.addAll(upsert.assignments());
-        } else if (write instanceof Write.Merge merge) {
-            merge.branches().stream()
-                    .filter(Write.Branch.Updates.class::isInstance)
-                    .forEach(branch -> assignments.addAll(((Write.Branch.Updates) branch).assignments()));
-        }
-        return new RowChange(table, scope, assignments)
+        return new RowChange(table, scope, Writes.assignments(write))
                 .to(table.epochColumn())
                 .flatMap(each -> each.value().list().stream())
                 .anyMatch(token -> token.is("NEXTVAL") || token.is("NEXT"));

@@ -7,6 +7,7 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -48,13 +49,11 @@ public record ClaimNames(ClaimTable from, ClaimTable to) {
 
     /** Returns the columns of a claim, in the same order for a table and its entity. */
     public static List<String> columnsOf(ClaimTable table) {
-        return Stream.of(
-                        Stream.of(table.epochColumn(), table.statusColumn(), table.leaseColumn()),
-                        table.holderColumn().stream(),
-                        table.keyColumns().stream())
-                .flatMap(each -> each)
-                .filter(each -> !each.equals(ClaimTable.NONE))
-                .toList();
+        List<String> columns = new ArrayList<>(List.of(table.epochColumn(), table.statusColumn(), table.leaseColumn()));
+        table.holderColumn().ifPresent(columns::add);
+        columns.addAll(table.keyColumns());
+        columns.removeIf(ClaimTable.NONE::equals);
+        return columns;
     }
 
     private static List<String> names(ClaimTable table) {

@@ -24,6 +24,7 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -178,8 +179,7 @@ public record StatementRole(
     }
 
     private static boolean changesJob(Write write, Declarations declarations) {
-        boolean onlyAdds =
-                write instanceof Write.Insert insert && !(insert.onExisting() instanceof Write.OnExisting.Upsert);
+        boolean onlyAdds = Writes.onlyInserts(write);
         return Target.tableOf(write).flatMap(declarations::claim).isPresent() && !onlyAdds;
     }
 

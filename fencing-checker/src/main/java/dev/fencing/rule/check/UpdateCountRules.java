@@ -16,6 +16,7 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -104,8 +105,7 @@ public final class UpdateCountRules {
             return ClaimCheck.of(write, ProofRules.CODE, declarations) instanceof ClaimCheck.Checked;
         }
         if (declarations.fenced(table).isPresent()) {
-            boolean plain =
-                    write instanceof Write.Insert insert && !(insert.onExisting() instanceof Write.OnExisting.Upsert);
+            boolean plain = Writes.onlyInserts(write);
             return !plain && !(write instanceof Write.NeverFenced) && !(write instanceof Write.Unreadable);
         }
         Optional<ClaimTable> claims = declarations.claim(table);

@@ -10,11 +10,11 @@ import dev.fencing.write.Assignment;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
+import dev.fencing.write.Writes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A write from which the survey infers job tables.
@@ -40,7 +40,7 @@ public record SeenUpdate(
     public static Optional<SeenUpdate> of(
             ParsedScript.Step step, Write write, Optional<TableName> table, SqlOrigin origin, EpochBindings bindings) {
         boolean isTopLevel = write.writeScope().kind() == WriteScope.Kind.SCRIPT;
-        List<Assignment> changes = assignments(write);
+        List<Assignment> changes = Writes.assignments(write);
         List<Assignment> assignments = changes.isEmpty() ? inserted(write) : changes;
         if ((assignments.isEmpty() && !(write instanceof Write.Delete) && !deletesMatches(write))
                 || (isTopLevel && !origin.canBindEpoch(step.hasParameters()))) {
@@ -80,19 +80,5 @@ public record SeenUpdate(
     private static boolean deletesMatches(Write write) {
         return write instanceof Write.Merge merge
                 && merge.branches().stream().anyMatch(Write.Branch.Deletes.class::isInstance);
-    }
-
-    private static List<Assignment> assignments(Write write) {
-        if (write instanceof Write.Merge merge) {
-            return merge.branches().stream()
-                    .flatMap(each -> each instanceof Write.Branch.Updates updates
-                            ? updates.assignments().stream()
-                            : Stream.empty())
-                    .toList();
-        }
-        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {
-            return upsert.assignments();
-        }
-        return write instanceof Write.Update update ? update.assignments() : List.of();
     }
 }

@@ -80,16 +80,8 @@ public record Diagnostic(
     }
 
     Diagnostic withAlternative(Fix.Caller caller, Advice alternative) {
-        return new Diagnostic(
-                rule,
-                message,
-                advice.appendLine(caller, alternative),
-                edits,
-                isSummary,
-                order,
-                key,
-                subject,
-                faultKind);
+        Advice both = advice.appendLine(caller, alternative);
+        return new Diagnostic(rule, message, both, edits, isSummary, order, key, subject, faultKind);
     }
 
     public Diagnostic fixedBy(FixKind kind) {
@@ -102,16 +94,8 @@ public record Diagnostic(
 
     /** Returns a copy that shows the corrected statement instead of instructions. */
     public Diagnostic withStatement(String corrected, List<Edit> sourceEdits) {
-        return new Diagnostic(
-                rule,
-                message,
-                Advice.of(corrected).keyed(corrected),
-                sourceEdits,
-                isSummary,
-                order,
-                key,
-                subject,
-                faultKind);
+        Advice statement = Advice.of(corrected).keyed(corrected);
+        return new Diagnostic(rule, message, statement, sourceEdits, isSummary, order, key, subject, faultKind);
     }
 
     public Diagnostic about(List<String> declarations) {

@@ -15,6 +15,7 @@ import dev.fencing.sql.script.Statements;
 import dev.fencing.sql.syntax.SyntaxFault;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import dev.fencing.write.parse.WriteFinder;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -151,8 +152,7 @@ final class OtherReadings {
     private static Seen seen(Write write) {
         Tokens at = write.at();
         // Whatever its values are, a plain INSERT changes no existing row.
-        boolean onlyInserts =
-                write instanceof Write.Insert insert && !(insert.onExisting() instanceof Write.OnExisting.Upsert);
+        boolean onlyInserts = Writes.onlyInserts(write);
         StringBuilder code = new StringBuilder();
         if (write instanceof Write.ToTable && !onlyInserts) {
             // Dialects divide operators and names differently, so only the bounds of strings are marked.

@@ -187,14 +187,11 @@ public final class Scanner {
     }
 
     private boolean dashesBeginComment() {
-        return !dashesNeedSpace
-                || isBlankOrEnd(2)
-                || beginsStatement()
-                || (dialect.hasCorrections()
-                        && DASHES_BEFORE_PROSE
-                                .matcher(text)
-                                .region(position, limit)
-                                .lookingAt());
+        if (!dashesNeedSpace || isBlankOrEnd(2) || beginsStatement()) {
+            return true;
+        }
+        return dialect.hasCorrections()
+                && DASHES_BEFORE_PROSE.matcher(text).region(position, limit).lookingAt();
     }
 
     /**

@@ -183,18 +183,19 @@ public final class Program implements AutoCloseable {
             if (isOtherApplication
                     && mentions(user, callers.name())
                     && callers.types().stream().anyMatch(type -> mentions(user, type))
-                    && callers.areIn()
-                            .test(otherUsers
-                                    .computeIfAbsent(user, this::programOf)
-                                    .sources())) {
+                    && callers.areIn().test(sourcesOf(user))) {
                 return true;
             }
         }
         return false;
     }
 
-    private Program programOf(LoadedModule user) {
-        return new Program(List.of(user), List.copyOf(relations.withUsed(user)), relations, names, new SharedTrees());
+    private JavaSources sourcesOf(LoadedModule user) {
+        Program program = otherUsers.computeIfAbsent(
+                user,
+                key -> new Program(
+                        List.of(user), List.copyOf(relations.withUsed(user)), relations, names, new SharedTrees()));
+        return program.sources();
     }
 
     private static boolean mentions(LoadedModule module, String word) {

@@ -35,16 +35,15 @@ public record HandOffAdvice(CallGraph graph) {
     /** Returns the fix for an asynchronous method that a fenced job calls. */
     String keepInJob(Member async) {
         String name = PathMessages.name(async);
-        boolean listens = FrameworkCalls.of(graph).isListener(async);
-        // A listener that merely lost @Async might run after the commit, where its writes are not stored.
-        String keep = "Keep the write in the job: "
-                + (listens
-                        ? "make " + name + " a plain, synchronous @EventListener"
-                        : "remove the annotation that makes " + name + " asynchronous")
-                + ownTransaction(async)
-                + (listens
-                        ? ". The job then waits for it."
-                        : ". For parallel calls, pass each to an executor through CurrentJob.carry(task), and wait for it.");
+        String keep = "Keep the write in the job: ";
+        if (FrameworkCalls.of(graph).isListener(async)) {
+            // A listener that merely lost @Async might run after the commit, where its writes are not stored.
+            keep += "make " + name + " a plain, synchronous @EventListener" + ownTransaction(async)
+                    + ". The job then waits for it.";
+        } else {
+            keep += "remove the annotation that makes " + name + " asynchronous" + ownTransaction(async)
+                    + ". For parallel calls, pass each to an executor through CurrentJob.carry(task), and wait for it.";
+        }
         return new JobAdvice(graph).hasDeferredResult(async) ? keep : keep + "\nOr, give " + leaseOf(async);
     }
 

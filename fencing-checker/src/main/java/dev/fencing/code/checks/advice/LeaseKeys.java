@@ -55,15 +55,12 @@ public final class LeaseKeys {
 
     /** Returns the end of the name, such as <code>-#{#event.customerId}</code>, or else an empty string. */
     String suffix(Member member) {
+        Map<String, List<Rows>> byTable =
+                known.computeIfAbsent(member, search).stream().collect(Collectors.groupingBy(Rows::table));
+        // A table that only gets new rows, such as an outbox, has nothing to overwrite.
+        byTable.values().removeIf(writes -> writes.stream().allMatch(Rows::areNew));
         List<Map<String, KeyValue>> keys =
-                known.computeIfAbsent(member, search).stream()
-                        .collect(Collectors.groupingBy(Rows::table))
-                        .values()
-                        .stream()
-                        // A table that only gets new rows, such as an outbox, has nothing to overwrite.
-                        .filter(writes -> !writes.stream().allMatch(Rows::areNew))
-                        .map(LeaseKeys::commonKey)
-                        .toList();
+                byTable.values().stream().map(LeaseKeys::commonKey).toList();
         return keys.stream()
                 .flatMap(key -> key.values().stream())
                 .filter(value -> keys.stream().allMatch(key -> key.containsValue(value)))

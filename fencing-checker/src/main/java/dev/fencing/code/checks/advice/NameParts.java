@@ -8,6 +8,7 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 
 /** Tells which values can be a part of a job's name. The runtime's {@code NameText} decides that at each call. */
 public record NameParts(CallGraph graph) {
+
+    private static final Set<String> EVENTS = Set.of("ApplicationEvent", "EventObject");
 
     /** Returns the type at a path such as {@code .order.id} from a parameter, if Spring can read each property. */
     public Optional<String> typeOf(Member member, Parameter parameter, String path) {
@@ -53,7 +56,7 @@ public record NameParts(CallGraph graph) {
         if (isPlain(type)) {
             return Optional.of("");
         }
-        return fields(type).stream()
+        return graph.module().instanceFields(type).stream()
                 .filter(each -> Names.hasAnnotation(
                         each.field().annotations(), Set.of("Id", "EmbeddedId", "TableId")::contains))
                 .findFirst()
@@ -82,16 +85,13 @@ public record NameParts(CallGraph graph) {
                 || !seen.add(type)) {
             return false;
         }
-        List<KnownField> fields = fields(type);
+        List<KnownField> fields = graph.module().instanceFields(type);
         boolean isMutable = fields.size() > 1 && !fields.stream().allMatch(NameParts::isFinal);
         // An event inherits the mutable field for its source.
+        boolean isEvent = graph.module()
+                .hasSupertype(type, each -> !graph.isApplication(each) && EVENTS.contains(Names.simple(each)));
         return isMutable
-                || graph.module()
-                        .hasSupertype(
-                                type,
-                                each -> !graph.isApplication(each)
-                                        && Set.of("ApplicationEvent", "EventObject")
-                                                .contains(Names.simple(each)))
+                || isEvent
                 || fields.stream().anyMatch(each -> isRefused(graph.module().typeOf(each), seen));
     }
 
@@ -111,31 +111,23 @@ public record NameParts(CallGraph graph) {
         return (hasText && takesText) || graph.module().hasSupertype(name, Containers::isContainer);
     }
 
-    private List<KnownField> fields(String type) {
-        return graph.module()
-                .hierarchyOf(type)
-                .flatMap(Known::fields)
-                .filter(each -> !each.isStatic())
-                .toList();
-    }
-
     private static boolean isFinal(KnownField field) {
         return field.field().isFinal() || field.in().isRecord() || isAnnotated(field, Set.of("Value", "FieldDefaults"));
     }
 
     private boolean isReadable(KnownField field) {
         String name = field.field().name();
-        return field.field().isPublic()
+        if (field.field().isPublic()
                 || field.in().isRecord()
-                || isAnnotated(field, Set.of("Data", "Getter", "Value"))
-                || Stream.of(name, "get" + Names.capitalize(name))
-                        .flatMap(getter -> graph.declared(field.in().type().qualifiedName(), getter).stream())
-                        .anyMatch(getter -> getter.method().parameters().isEmpty()
-                                && (getter.in().file().text().isEmpty()
-                                        || SourceText.hasModifier(
-                                                getter.in().file(),
-                                                getter.method().span(),
-                                                "public")));
+                || isAnnotated(field, Set.of("Data", "Getter", "Value"))) {
+            return true;
+        }
+        SourceFile file = field.in().file();
+        return Stream.of(name, "get" + Names.capitalize(name))
+                .flatMap(getter -> graph.declared(field.in().type().qualifiedName(), getter).stream())
+                .map(Member::method)
+                .anyMatch(getter -> getter.parameters().isEmpty()
+                        && (file.text().isEmpty() || SourceText.hasModifier(file, getter.span(), "public")));
     }
 
     /** Lombok's annotations can be on a field or on its class. */

@@ -30,6 +30,7 @@ import dev.fencing.rule.message.Messages;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,11 +57,7 @@ public final class PredicateAdvice {
         ANY
     }
 
-    private record Written(FencedTable table, Write write) {
-        boolean onlyInserts() {
-            return write instanceof Write.Insert insert && !(insert.onExisting() instanceof Write.OnExisting.Upsert);
-        }
-    }
+    private record Written(FencedTable table, Write write) {}
 
     private final CallGraph graph;
     private final Declarations declarations;
@@ -89,7 +86,7 @@ public final class PredicateAdvice {
                         .filter(call -> call.span().end() == finding.end())
                         .flatMap(call -> writtenBy(member, call))
                 : own(member).stream();
-        Written widest = all.filter(each -> !each.onlyInserts())
+        Written widest = all.filter(each -> !Writes.onlyInserts(each.write()))
                 .max(Comparator.comparing(this::expected))
                 .orElse(null);
         if (widest == null) {
@@ -183,7 +180,8 @@ public final class PredicateAdvice {
                     .filter(each -> each.table().equals(table))
                     .toList();
             boolean stamps = here.stream().anyMatch(each -> !(each.write() instanceof Write.Delete));
-            if (!here.stream().allMatch(Written::onlyInserts) && (hasStamped || (stamps && isRepeated(member, call)))) {
+            boolean compares = here.stream().anyMatch(each -> !Writes.onlyInserts(each.write()));
+            if (compares && (hasStamped || (stamps && isRepeated(member, call)))) {
                 return true;
             }
             hasStamped |= stamps;

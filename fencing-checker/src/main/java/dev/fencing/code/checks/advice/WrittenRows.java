@@ -24,6 +24,7 @@ import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -140,10 +141,7 @@ final class WrittenRows {
         row.key()
                 .forEach((column, value) ->
                         value.flatMap(each -> ofParameter(body, each)).ifPresent(each -> key.put(column, each)));
-        return new Rows(
-                row.table().name(),
-                key,
-                write instanceof Write.Insert insert && !(insert.onExisting() instanceof Write.OnExisting.Upsert));
+        return new Rows(row.table().name(), key, Writes.onlyInserts(write));
     }
 
     /** Returns the places that change or save an entity. */

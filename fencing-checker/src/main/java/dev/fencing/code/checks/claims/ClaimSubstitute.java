@@ -13,7 +13,6 @@ import dev.fencing.code.library.ExternalEffects;
 import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.MethodState;
@@ -252,10 +251,7 @@ final class ClaimSubstitute {
                 .values();
         return new EpochObjects(graph.module()).epochFields(type).isEmpty()
                 && contents(body, made).size() == made.arguments().size()
-                && graph.module()
-                        .hierarchyOf(type)
-                        .flatMap(Known::fields)
-                        .filter(each -> !each.isStatic())
+                && graph.module().instanceFields(type).stream()
                         .allMatch(each -> filled.contains(each)
                                 && (each.field().isFinal() || each.in().isRecord()));
     }

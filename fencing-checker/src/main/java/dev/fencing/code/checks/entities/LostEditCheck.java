@@ -138,16 +138,12 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
             }
             List<String> undone = undoneBySave(entity, table);
             if (!undone.isEmpty()) {
-                findings.add(
-                        member,
-                        Rule.MutableFencedEntity,
-                        save.span(),
-                        table.name(),
-                        "If this row exists, saving a detached "
-                                + entity.in().type().name() + " undoes what a job has written to "
-                                + String.join(", ", undone) + ".",
-                        "Load the entity and change it in one transaction, and create rows with EntityManager.persist."
-                                + mapping);
+                String message = "If this row exists, saving a detached "
+                        + entity.in().type().name() + " undoes what a job has written to " + String.join(", ", undone)
+                        + ".";
+                String fix =
+                        "Load the entity and change it in one transaction, and create rows with EntityManager.persist.";
+                findings.add(member, Rule.MutableFencedEntity, save.span(), table.name(), message, fix + mapping);
             }
         }
     }

@@ -19,6 +19,7 @@ import dev.fencing.table.TableName;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -96,8 +97,9 @@ public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
 
     /** Returns the columns that a write assigns. JPQL names an attribute, so that stands for its column too. */
     public Stream<String> assigned(Found found, TableName table) {
-        List<String> names =
-                assignments(found.write()).stream().map(Assignment::column).toList();
+        List<String> names = Writes.assignments(found.write()).stream()
+                .map(Assignment::column)
+                .toList();
         ProgramIndex module = declared.module();
         Stream<String> mapped = Entities.of(module).all().stream()
                 .filter(entity -> entity.rows().stream().anyMatch(table::matches))
@@ -105,19 +107,6 @@ public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
                 .filter(field -> names.stream().anyMatch(field.field().name()::equalsIgnoreCase))
                 .map(field -> Attribute.of(module, field).column(module));
         return Stream.concat(names.stream(), mapped);
-    }
-
-    private static List<Assignment> assignments(Write write) {
-        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {
-            return upsert.assignments();
-        } else if (write instanceof Write.Merge merge) {
-            return merge.branches().stream()
-                    .flatMap(each -> each instanceof Write.Branch.Updates updates
-                            ? updates.assignments().stream()
-                            : Stream.empty())
-                    .toList();
-        }
-        return write instanceof Write.Update update ? update.assignments() : List.of();
     }
 
     private List<TableName> tablesOf(Write write, SqlUse use) {

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Reports {@code CurrentJob.execution().orElseThrow()} where a timer, a listener, a request or an asynchronous method
@@ -70,13 +71,10 @@ record CurrentJobCheck(CallGraph graph) {
     private static boolean isRequired(TypedBody body, Expression optional) {
         BodySyntax syntax = body.syntax();
         List<Expression> uses = syntax.initialized(optional).map(syntax::uses).orElse(List.of(optional));
+        Predicate<Expression.Call> requires = next ->
+                next.name().equals("map") ? isRequired(body, next) : next.name().matches("orElseThrow|get");
         return !uses.isEmpty()
-                && uses.stream()
-                        .allMatch(use -> syntax.calledOn(use)
-                                .filter(next -> next.name().equals("map")
-                                        ? isRequired(body, next)
-                                        : Set.of("orElseThrow", "get").contains(next.name()))
-                                .isPresent());
+                && uses.stream().allMatch(use -> syntax.calledOn(use).stream().anyMatch(requires));
     }
 
     /** Returns a start without a job that leads to some code, and prefers one that always does. */
@@ -250,16 +248,13 @@ record CurrentJobCheck(CallGraph graph) {
         Member start = step.member();
         boolean isRequest = graph.methodAnnotations(start).anyMatch(RequestHandlers::isHandler)
                 || Initiators.of(graph).areOnly(Initiators.Kind.REQUEST, start);
-        return new Problem(
-                        step.isCertain() ? Rule.EpochNotFromClaim : Rule.UnverifiableEpoch,
-                        call.span(),
-                        PathMessages.name(start)
-                                + (step.isCertain()
-                                        ? " reaches this code without a job, so there is no epoch, and it always throws."
-                                        : " may reach this code without a job. There is no epoch then, and it throws."),
-                        isRequest
-                                ? "Give the request a @NonJobWriter method that leaves the epoch column unchanged."
-                                : new JobAdvice(graph).takeLease(start))
-                .fixedBy(FixKind.GET_CLAIM);
+        Rule rule = step.isCertain() ? Rule.EpochNotFromClaim : Rule.UnverifiableEpoch;
+        String effect = step.isCertain()
+                ? " reaches this code without a job, so there is no epoch, and it always throws."
+                : " may reach this code without a job. There is no epoch then, and it throws.";
+        String fix = isRequest
+                ? "Give the request a @NonJobWriter method that leaves the epoch column unchanged."
+                : new JobAdvice(graph).takeLease(start);
+        return new Problem(rule, call.span(), PathMessages.name(start) + effect, fix).fixedBy(FixKind.GET_CLAIM);
     }
 }

@@ -182,16 +182,16 @@ public final class JobStartCheck {
                         + " which fences every step.";
             case JOB -> "start it after this transaction, or do its work in a @FencedWrite method.";
         };
+        // Without a transaction of its own, such a listener is still in the one that has committed.
+        boolean followsCommit = FrameworkCalls.of(graph).runsAfterTransaction(member)
+                && opener == Opener.METHOD_ANNOTATION
+                && !new PathMessages(graph).isAsynchronous(member);
+        String message = job + " starts inside " + transaction + ", so it throws IllegalStateException.";
         return new Problem(
                 Rule.JobInTransaction,
                 call.span(),
-                job + " starts inside " + transaction + ", so it throws IllegalStateException.",
-                // Without a transaction of its own, such a listener is still in the one that has committed.
-                FrameworkCalls.of(graph).runsAfterTransaction(member)
-                                && opener == Opener.METHOD_ANNOTATION
-                                && !new PathMessages(graph).isAsynchronous(member)
-                        ? afterCommit.fix(start)
-                        : Names.capitalize(fix));
+                message,
+                followsCommit ? afterCommit.fix(start) : Names.capitalize(fix));
     }
 
     private static boolean hasTransactionalClass(Member member) {

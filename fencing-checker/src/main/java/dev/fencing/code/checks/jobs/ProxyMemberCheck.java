@@ -186,14 +186,11 @@ record ProxyMemberCheck(CallGraph graph) {
     /** The compiler copies a constant into the code that reads it. */
     private static boolean isEmptyInProxy(KnownField known) {
         String type = known.field().type();
+        Expression value = known.field().initializer().orElse(null);
         boolean isConstant = known.field().isFinal()
                 && type.matches("[a-z]+|(?:java\\.lang\\.)?String")
-                && known.field()
-                        .initializer()
-                        .filter(value -> Trees.find(value, Expression.Call.class)
-                                .findAny()
-                                .isEmpty())
-                        .isPresent();
+                && value != null
+                && Trees.find(value, Expression.Call.class).findAny().isEmpty();
         return !isConstant
                 && !known.isStatic()
                 && !known.in().isInterface()

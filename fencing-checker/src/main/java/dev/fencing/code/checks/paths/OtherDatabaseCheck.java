@@ -102,16 +102,12 @@ public final class OtherDatabaseCheck {
             Cause cause = each.cause();
             TableName table = each.write().reach().table().name();
             if (cause.file().equals(file.path())) {
-                findings.add(
-                        cause.member(),
-                        each.rule(),
-                        cause.at(),
-                        table,
-                        cause.subject() + (cause.isCertain() ? " sends" : " may send") + " a write of the fenced table "
-                                + table + " to another pool than that of the lease of " + PathMessages.name(each.job())
-                                + ". A lease fences only its own database.",
-                        "Use the epoch predicate for " + table
-                                + ". Or give its database a lease table, and choose that database before you call the job.");
+                String message = cause.subject() + (cause.isCertain() ? " sends" : " may send")
+                        + " a write of the fenced table " + table + " to another pool than that of the lease of "
+                        + PathMessages.name(each.job()) + ". A lease fences only its own database.";
+                String fix = "Use the epoch predicate for " + table
+                        + ". Or give its database a lease table, and choose that database before you call the job.";
+                findings.add(cause.member(), each.rule(), cause.at(), table, message, fix);
             }
             each.write()
                     .own()

@@ -32,14 +32,17 @@ record StoredWriterCheck(CallGraph graph, Paths paths) {
             if (isAccepted
                     && (isStored(graph.body(member), step.at())
                             || (isFunction(member) && paths.start(step).isPresent()))) {
+                String message = "This callback writes " + step.table()
+                        + " through a @NonJobWriter, and it is not known whether a job runs it.";
+                String fix =
+                        "Move the code into an ordinary method of a named class, and call that directly or through an interface of your own.";
                 findings.add(
                         member,
                         Rule.UnknownEntryPoint,
                         step.at().span(),
                         reach.table().name(),
-                        "This callback writes " + step.table()
-                                + " through a @NonJobWriter, and it is not known whether a job runs it.",
-                        "Move the code into an ordinary method of a named class, and call that directly or through an interface of your own.");
+                        message,
+                        fix);
             }
         }
     }

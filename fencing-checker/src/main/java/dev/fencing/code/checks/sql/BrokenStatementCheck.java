@@ -37,6 +37,11 @@ import java.util.stream.Stream;
 record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlUse use, ParsedSql sql) {
 
     private record Unmapped(Entity entity, String attribute, String column, String mapped) {
+        String message() {
+            return "This query cannot run, because " + entity.in().type().name() + " has no attribute " + attribute
+                    + ".";
+        }
+
         String fix() {
             if (!mapped.equals(attribute)) {
                 return "Remove " + attribute + " from the query, because the attribute for " + column + " is " + mapped
@@ -60,13 +65,7 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
         if (misordered.isPresent()) {
             return misordered;
         }
-        return unmapped()
-                .map(missing -> UnprovedWrites.broken(
-                        fenced,
-                        "This query cannot run, because "
-                                + missing.entity().in().type().name() + " has no attribute " + missing.attribute()
-                                + ".",
-                        missing.fix()));
+        return unmapped().map(missing -> UnprovedWrites.broken(fenced, missing.message(), missing.fix()));
     }
 
     /** Completes a fix that uses an attribute which the entity lacks. */
@@ -168,19 +167,18 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
                     "This upsert never updates the columns that it sets after the epoch. On MySQL, the condition moves into each assignment, and then sees the new epoch.",
                     "Set the epoch last."));
         }
-        // The sequence decides only between equal epochs, so it cannot keep a newer one from being stored.
-        return columns.stream()
-                .limit(epoch)
-                .filter(column -> !table.sequenceColumn().equals(Optional.of(column)))
-                .filter(this::conditionMayRead)
-                .findFirst()
-                .map(column -> UnprovedWrites.broken(
-                        fenced,
-                        "This upsert may change " + column
-                                + " without storing the epoch. On MySQL, the condition moves into each assignment, and may then read the new "
-                                + column + ".",
-                        "Remove the predicate, and declare "
-                                + Messages.otherFence(table.name().toString()) + "."));
+        for (String column : columns.subList(0, epoch)) {
+            // The sequence decides only between equal epochs, so it cannot keep a newer one from being stored.
+            if (!table.sequenceColumn().equals(Optional.of(column)) && conditionMayRead(column)) {
+                String message = "This upsert may change " + column
+                        + " without storing the epoch. On MySQL, the condition moves into each assignment, and may then read the new "
+                        + column + ".";
+                String fix = "Remove the predicate, and declare "
+                        + Messages.otherFence(table.name().toString()) + ".";
+                return Optional.of(UnprovedWrites.broken(fenced, message, fix));
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean conditionMayRead(String column) {

@@ -59,7 +59,7 @@ public final class KeyFields {
     public static Map<Integer, KnownField> filledBy(
             CallGraph graph, TypedBody caller, Expression.Call call, String type) {
         ProgramIndex module = graph.module();
-        List<KnownField> fields = fields(module, type);
+        List<KnownField> fields = module.instanceFields(type);
         List<Member> constructors = caller.targets(call);
         Map<Integer, KnownField> filled = new HashMap<>();
         boolean isRecord = module.type(type).filter(Known::isRecord).isPresent();
@@ -144,14 +144,7 @@ public final class KeyFields {
 
     /** Returns the instance fields of a class, in their order. */
     public List<KnownField> fields(String type) {
-        return fields(module, type);
-    }
-
-    private static List<KnownField> fields(ProgramIndex module, String type) {
-        return module.hierarchyOf(type)
-                .flatMap(Known::fields)
-                .filter(field -> !field.isStatic())
-                .toList();
+        return module.instanceFields(type);
     }
 
     /** Whether a method may be the setter of one of some fields. */

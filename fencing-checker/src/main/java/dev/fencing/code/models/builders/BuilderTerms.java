@@ -87,13 +87,10 @@ record BuilderTerms(QueryBuilderModel builders) {
     }
 
     private boolean isValue(Expression argument) {
+        Optional<String> type = builders.body().types().of(argument);
         return argument instanceof Expression.Value
                 || argument instanceof Expression.Concatenation
-                || builders.body()
-                        .types()
-                        .of(argument)
-                        .filter(Containers::isValue)
-                        .isPresent();
+                || type.filter(Containers::isValue).isPresent();
     }
 
     /** Renders {@code a.in(b, c)}, {@code a.in(List.of(b, c))} or {@code a.in(query)}. */
