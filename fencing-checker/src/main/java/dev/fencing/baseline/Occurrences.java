@@ -220,11 +220,11 @@ final class Occurrences {
             return StatementDigest.of(Stream.of(former.rule().id(), at.table().orElse(""), sql))
                     .hash();
         }
+        Stream<String> parts =
+                Stream.concat(Stream.of(sql), code.computed().stream()).distinct();
         return former.statement().equals(at.statement())
                 ? code.hash()
-                : StatementDigest.of(Stream.concat(Stream.of(sql), code.computed().stream())
-                                .distinct())
-                        .hash();
+                : StatementDigest.of(parts).hash();
     }
 
     private BaselineEntry entry(String path, Finding finding, String table, Statement statement, Owner owner) {

@@ -90,15 +90,11 @@ final class InstalledGuards {
     private static Finding refusingRequests(GuardedTable declared, LiveTable table, GuardDialect guards) {
         GuardedTable placed =
                 declared.at(Optional.of(LiveColumn.quoted(table.schema(), table.quote())), Optional.of(table.name()));
-        return new Finding(
-                Rule.InvalidAllowance,
-                table.definition().path(),
-                0,
-                0,
-                Optional.of(declared.name().toString()),
-                GuardedTable.refusesRequests(table.tableName()),
-                Optional.of(REMEDY + ", which drops them. If no migration has created them, run:\n"
-                        + guards.undo(List.of(placed)).strip().indent(4).stripTrailing()));
+        String sql = guards.undo(List.of(placed)).strip().indent(4).stripTrailing();
+        String fix = REMEDY + ", which drops them. If no migration has created them, run:\n" + sql;
+        String message = GuardedTable.refusesRequests(table.tableName());
+        Optional<String> name = Optional.of(declared.name().toString());
+        return new Finding(Rule.InvalidAllowance, table.definition().path(), 0, 0, name, message, Optional.of(fix));
     }
 
     void report(GuardedTable declared, LiveTable table, Definers.Problem problem) {

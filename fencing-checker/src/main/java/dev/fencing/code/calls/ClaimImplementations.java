@@ -44,11 +44,8 @@ public final class ClaimImplementations {
             for (Mention lambda : Lambdas.of(module).implementing(claim.className())) {
                 TypedBody body = graph.body(lambda.member());
                 if (new LambdaParameters(body.types()).implemented(lambda.at()).equals(Optional.of(declared))) {
-                    add(
-                            claim,
-                            lambda.member(),
-                            lambda.at().span(),
-                            body.syntax().results(lambda.at()));
+                    List<Expression> results = body.syntax().results(lambda.at());
+                    add(claim, lambda.member(), lambda.at().span(), results);
                 }
             }
         }

@@ -214,14 +214,13 @@ public final class EpochRequirements {
                             ? requirement.receiver()
                             : caller.className();
             for (int position : parameters.computeIfAbsent(requirement.position(), key -> passedOn(body, call, key))) {
+                Requirement own =
+                        new Requirement(new MethodParameter(caller, position), receiver, requirement.isOptional());
                 handedOn.computeIfAbsent(caller, key -> new LinkedHashMap<>())
-                        .computeIfAbsent(
-                                new Requirement(
-                                        new MethodParameter(caller, position), receiver, requirement.isOptional()),
-                                key -> {
-                                    index(caller, pending);
-                                    return new LinkedHashSet<>();
-                                })
+                        .computeIfAbsent(own, key -> {
+                            index(caller, pending);
+                            return new LinkedHashSet<>();
+                        })
                         .add(requirement);
             }
         }

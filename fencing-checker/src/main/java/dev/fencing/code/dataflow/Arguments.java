@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Evaluates the arguments of calls that no library model handles. */
@@ -156,22 +157,17 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
     private boolean wrapsIssued(Callee callee, Expression number) {
         boolean makesObject = callee.name().equals(BodySyntax.CONSTRUCTOR)
                 || (!callee.isFencedWrite() && callee.result().equals(callee.owner()));
-        if (!makesObject
-                || body.place()
-                        .member()
-                        .flatMap(body.module().methods()::externalArbiter)
-                        .isEmpty()) {
+        Optional<String> arbiter = body.place().member().flatMap(body.module().methods()::externalArbiter);
+        if (!makesObject || arbiter.isEmpty()) {
             return false;
         }
         BodySyntax syntax = body.types().syntax();
         // An arbiter answers in a call or a callback. A clock or a random number is no arbiter.
+        Predicate<String> isClock = name -> ExternalEffects.isNondeterministic(name) || JavaTime.readsClock(name);
         return syntax.sources().ends(number).stream()
                 .allMatch(end ->
                         (end instanceof Expression.Call || syntax.inputOf(end).isPresent())
-                                && syntax.chain(end)
-                                        .map(Trees::methodOf)
-                                        .noneMatch(name ->
-                                                ExternalEffects.isNondeterministic(name) || JavaTime.readsClock(name)));
+                                && syntax.chain(end).map(Trees::methodOf).noneMatch(isClock));
     }
 
     private boolean isTicket(Callee callee, int index) {

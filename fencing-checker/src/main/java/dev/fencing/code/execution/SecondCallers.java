@@ -80,11 +80,8 @@ public record SecondCallers(CallGraph graph) {
                     if (!inJdk.isEmpty()) {
                         return inJdk.stream();
                     }
-                    return module
-                            .outside()
-                            .methods(type, name, member.method().parameters().size())
-                            .stream()
-                            .map(module.methods()::parameters);
+                    int count = member.method().parameters().size();
+                    return module.outside().methods(type, name, count).stream().map(module.methods()::parameters);
                 });
     }
 

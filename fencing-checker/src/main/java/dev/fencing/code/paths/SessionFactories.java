@@ -152,11 +152,8 @@ public final class SessionFactories {
 
     private Stream<Factory> named(Scan scan) {
         if (!beans.isDeclared(scan.factory())) {
-            return Stream.of(new Factory(
-                    scan.in(),
-                    scan.annotation().span(),
-                    scan.factory(),
-                    DataSources.isDefaultBean(scan.factory()) ? Match.NEVER : Match.MAYBE));
+            Match isOther = DataSources.isDefaultBean(scan.factory()) ? Match.NEVER : Match.MAYBE;
+            return Stream.of(new Factory(scan.in(), scan.annotation().span(), scan.factory(), isOther));
         }
         return beans.all().stream()
                 .filter(each -> beans.hasName(each, scan.factory()) && module.runTogether(each.in(), scan.in()))
@@ -165,11 +162,8 @@ public final class SessionFactories {
 
     private Factory judge(Member bean) {
         boolean isOther = graph.results(bean).anyMatch(PoolTracer.of(graph)::hasOtherPool);
-        return new Factory(
-                bean.in(),
-                bean.method().annotations().get(0).span(),
-                bean.method().name(),
-                isOther ? Match.ALWAYS : Match.NEVER);
+        Span at = bean.method().annotations().get(0).span();
+        return new Factory(bean.in(), at, bean.method().name(), isOther ? Match.ALWAYS : Match.NEVER);
     }
 
     private boolean includes(Scan scan, Known type) {

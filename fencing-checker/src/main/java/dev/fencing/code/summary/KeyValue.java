@@ -7,6 +7,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A value by which a statement selects its row. Two are equal only if they are the same value, provided that no code
@@ -60,16 +61,14 @@ public record KeyValue(Optional<LocalVariable> variable, String path) {
     /** Whether some code leaves the value as it is. Only the calls that have been followed may be given its object. */
     boolean isKeptIn(TypedBody body, Span code, List<Expression> followed) {
         BodySyntax syntax = body.syntax();
+        Predicate<Expression> keepsFields = access -> followed.contains(access)
+                || (of(body, access).isPresent() && syntax.change(access).isEmpty());
         return variable.stream()
                 .flatMap(each -> syntax.uses(each.declaration()).stream())
                 .filter(use -> code.contains(use.span()))
                 .allMatch(use -> syntax.change(use).isEmpty()
                         && (path.isEmpty()
-                                || syntax.parent(use)
-                                        .filter(access -> followed.contains(access)
-                                                || (of(body, access).isPresent()
-                                                        && syntax.change(access).isEmpty()))
-                                        .isPresent()));
+                                || syntax.parent(use).filter(keepsFields).isPresent()));
     }
 
     public KeyValue then(String fields) {

@@ -236,12 +236,8 @@ public record RowOfCall(CallGraph graph, MethodSummaries summaries, Function<Cal
     }
 
     private Optional<Entity> entity(RowOfStatement rows, Bound statement) {
-        return statement.use().language() == Operation.Language.ENTITIES
-                ? only(Entities.of(graph.module()).all().stream()
-                        .filter(each ->
-                                each.name().equalsIgnoreCase(rows.table().name()))
-                        .toList())
-                : Optional.empty();
+        boolean namesEntity = statement.use().language() == Operation.Language.ENTITIES;
+        return namesEntity ? only(Entities.of(graph.module()).inQueries(rows.table())) : Optional.empty();
     }
 
     private boolean showsEveryRow(Entity entity) {

@@ -195,10 +195,7 @@ final class CallOrder implements StatementOrder {
                 }
             }
         }
-        boolean opens = new DeclaredTransactions(graph)
-                .of(member)
-                .filter(TransactionalAnnotation::opens)
-                .isPresent();
+        boolean opens = new DeclaredTransactions(graph).opens(member);
         // A call within a class bypasses the proxy, and so the annotation.
         return (callers(member).isEmpty() || depth == 0)
                 ? opens

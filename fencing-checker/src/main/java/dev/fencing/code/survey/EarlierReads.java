@@ -7,7 +7,6 @@ import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.RowLocks;
 import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.Transactions;
@@ -74,12 +73,7 @@ final class EarlierReads {
     private State at(Member member, Expression at, State before, boolean isProxied) {
         return states.computeIfAbsent(List.of(member, at.span(), before, isProxied), key -> {
             TypedBody body = graph.body(member);
-            boolean isOpen = before.inTransaction()
-                    || (isProxied
-                            && new DeclaredTransactions(graph)
-                                    .of(member)
-                                    .filter(TransactionalAnnotation::opens)
-                                    .isPresent());
+            boolean isOpen = before.inTransaction() || (isProxied && new DeclaredTransactions(graph).opens(member));
             Optional<Span> transaction = isOpen ? Optional.of(member.method().span()) : begunAround(body, at);
             Set<Guard> locks = EnumSet.noneOf(Guard.class);
             locks.addAll(before.locks());

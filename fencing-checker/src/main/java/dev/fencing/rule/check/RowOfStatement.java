@@ -49,12 +49,10 @@ public record RowOfStatement(TableName table, Map<String, Term> values) {
                 || write.at().has(TokenKind.HOLE)) {
             return Optional.empty();
         }
+        List<Tokens> tests = conjuncts(change.condition().parts());
+        Optional<String> alias = change.target().alias();
         return Target.tableOf(write)
-                .map(table -> new RowOfStatement(
-                        table,
-                        JobRowCheck.required(
-                                change.target().alias().orElse(table.name()),
-                                conjuncts(change.condition().parts()))));
+                .map(table -> new RowOfStatement(table, JobRowCheck.required(alias.orElse(table.name()), tests)));
     }
 
     /** For an insert of one row. An upsert selects its row only by the columns that its {@code ON CONFLICT} names. */
@@ -118,12 +116,10 @@ public record RowOfStatement(TableName table, Map<String, Term> values) {
                 term instanceof Term.Column named && !named.name().equals(alias)
                         ? Optional.of(named.name())
                         : Optional.empty();
+        ClaimOutput output = counts ? ClaimOutput.ROW_WITH_COUNT : ClaimOutput.FOUND_ROWS;
         return source.table()
                 .flatMap(name -> TableName.parse(name.tokens().asWritten()))
-                .map(table -> new Lookup(
-                        new RowOfStatement(table, values),
-                        counts ? ClaimOutput.ROW_WITH_COUNT : ClaimOutput.FOUND_ROWS,
-                        column));
+                .map(table -> new Lookup(new RowOfStatement(table, values), output, column));
     }
 
     /** {@code SKIP LOCKED} hides the very row that a newer job is writing. */

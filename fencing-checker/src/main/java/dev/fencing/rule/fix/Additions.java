@@ -72,11 +72,8 @@ final class Additions {
         String name = Fixes.nameOf(write.target());
         String target = StatementLayout.of(write.at()).spelled(name).orElse(name) + ".";
         String isOlder = target + column + wording.escaped(" " + Fixes.operator(table) + " ");
-        Advice rows = Advice.of(
-                        (InsertFixes.hasAmbiguousTarget(insert) ? "Give " + name + " an alias in the query. " : "")
-                                + "Insert ")
-                .appendEpoch()
-                .append(" as " + column + " in each row. ");
+        String addAlias = InsertFixes.hasAmbiguousTarget(insert) ? "Give " + name + " an alias in the query. " : "";
+        Advice rows = Advice.of(addAlias + "Insert ").appendEpoch().append(" as " + column + " in each row. ");
         if (upsert instanceof Write.OnExisting.Updates) {
             String incoming = "EXCLUDED." + column;
             return Optional.of(rows.append(

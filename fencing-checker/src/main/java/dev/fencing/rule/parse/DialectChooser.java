@@ -157,10 +157,8 @@ public final class DialectChooser {
         }
 
         Fit fit(Dialect database) {
-            return Statements.attempt(
-                            sql,
-                            as(database, Basis.SYNTAX, List.of()),
-                            start -> start > MAX_TRIED ? sql.length() : start)
+            Reading reading = as(database, Basis.SYNTAX, List.of());
+            return Statements.attempt(sql, reading, start -> start > MAX_TRIED ? sql.length() : start)
                     .fit();
         }
 

@@ -167,11 +167,8 @@ final class OtherReadings {
 
     private static Write unreadable(Write.ToTable write) {
         Target target = write.target();
-        return new Write.Unreadable(
-                ends(write.at()),
-                write.writeScope(),
-                new Target(target.name(), target.alias(), ends(target.written())),
-                SyntaxFault.DEPENDS_ON_DIALECT);
+        Target shortened = new Target(target.name(), target.alias(), ends(target.written()));
+        return new Write.Unreadable(ends(write.at()), write.writeScope(), shortened, SyntaxFault.DEPENDS_ON_DIALECT);
     }
 
     /** Keeps the range, but not the tokens in between, of which a dump has too many. */

@@ -147,14 +147,11 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
         String problem = table.order() == GuardedTable.Order.TRANSACTION
                 ? " are for the epoch predicate, but the table has Fence.TRANSACTION. While they enforce, they refuse a job's updates that store no epoch."
                 : " are for Fence.TRANSACTION, but the table has the epoch predicate. While they enforce, they refuse a job's writes outside a fenced transaction.";
+        String fix = "Replace the guards: let Fencing write its next migration, without the guard mode none.";
         return state.guards().stream()
                 .filter(guard -> guard.exists() && table.name().matches(guard.table()) && guard.isOfOtherFence(table))
                 .findFirst()
-                .map(guard -> finding(
-                        table,
-                        guard.createdBy(),
-                        "The guards of " + table.name() + problem,
-                        "Replace the guards: let Fencing write its next migration, without the guard mode none."));
+                .map(guard -> finding(table, guard.createdBy(), "The guards of " + table.name() + problem, fix));
     }
 
     private static List<Finding> check(GuardedTable table, GuardState state) {
@@ -212,13 +209,10 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
     }
 
     private static Finding finding(GuardedTable table, Cause cause, List<String> triggers) {
-        return finding(
-                table,
-                cause,
-                "This statement " + cause.action() + (triggers.size() == 1 ? " the guard " : " the guards ")
-                        + String.join(", ", triggers) + ". No later migration restores the guards that the"
-                        + " declaration of " + table.name() + " needs.",
-                REMEDY);
+        String message = "This statement " + cause.action() + (triggers.size() == 1 ? " the guard " : " the guards ")
+                + String.join(", ", triggers) + ". No later migration restores the guards that the declaration of "
+                + table.name() + " needs.";
+        return finding(table, cause, message, REMEDY);
     }
 
     private static Finding finding(GuardedTable table, Cause cause, String message, String remedy) {

@@ -85,11 +85,9 @@ public record HandOffAdvice(CallGraph graph) {
         // A framework may run any bean that is a Runnable, so carrying that bean would leave the finding.
         boolean isTask = EntryPoints.of(graph).isCallback(member)
                 && isBelowJob(Stream.concat(Stream.of(member), Links.of(graph).holding(member)));
-        return isTask
-                ? Optional.of(condition
-                        + "move its work to an ordinary method, call that through CurrentJob.carry(task), and wait for it."
-                        + reason)
-                : Optional.empty();
+        String carry =
+                "move its work to an ordinary method, call that through CurrentJob.carry(task), and wait for it.";
+        return isTask ? Optional.of(condition + carry + reason) : Optional.empty();
     }
 
     private String leaseOf(Member async) {

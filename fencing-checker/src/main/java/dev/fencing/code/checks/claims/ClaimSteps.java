@@ -1,7 +1,6 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.library.Containers;
@@ -207,10 +206,7 @@ final class ClaimSteps {
      * Only the name of a library's method says what it does. One of the application must return a count for each key.
      */
     private static boolean isBatch(MethodState body, Expression.Call call) {
-        return CallGraph.of(body.module())
-                        .body(body.types().member())
-                        .targets(call)
-                        .isEmpty()
+        return body.typed().targets(call).isEmpty()
                 ? QueryResults.runsBatch(call.name())
                 : Set.of("int[]", "int[][]", "long[]", "boolean[]")
                         .contains(body.types().type(call).name());

@@ -135,12 +135,9 @@ final class ClaimSubstitute {
     /** A field of the implementation, a static one, or a variable that its lambda captures. */
     private boolean isState(TypedBody body, Expression name, Span code) {
         boolean isOwn = graph.module().areRelated(body.member().className(), root.className());
+        boolean isCaptured = body.syntax().variable(name).stream().anyMatch(each -> !code.contains(each.span()));
         return body.types().field(name).filter(KnownField::isStatic).isPresent()
-                || (isOwn && body.types().ownField(name).isPresent())
-                || body.syntax()
-                        .variable(name)
-                        .filter(each -> isOwn && !code.contains(each.span()))
-                        .isPresent();
+                || (isOwn && (isCaptured || body.types().ownField(name).isPresent()));
     }
 
     private static Optional<Member> helper(TypedBody body, Expression.Call call) {

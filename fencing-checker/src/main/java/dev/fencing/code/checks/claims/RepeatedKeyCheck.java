@@ -44,7 +44,6 @@ import dev.fencing.rule.message.SchemaMessages;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.table.ClaimTable;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -292,10 +291,7 @@ public final class RepeatedKeyCheck {
                 .map(field -> Attribute.of(module, field))
                 .filter(Attribute::isPersistent)
                 .toList();
-        List<String> columns = parts.stream()
-                .map(each ->
-                        Entities.of(module).column(each.owner(), each.name()).toLowerCase(Locale.ROOT))
-                .toList();
+        List<String> columns = parts.stream().map(each -> each.column(module)).toList();
         boolean keyIsPartOfId = !table.declaredKey().isEmpty()
                 && columns.containsAll(table.declaredKey())
                 && !table.declaredKey().containsAll(columns);

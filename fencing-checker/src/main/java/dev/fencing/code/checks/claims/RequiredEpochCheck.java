@@ -85,12 +85,9 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
 
     /** A method that does not present its epoch may still store it, for other code to present. */
     private boolean mayStore(EpochRequirements.MethodParameter marked) {
+        TypedBody body = model.graph().body(marked.method());
         boolean isUnused = marked.method().hasBody()
-                && model.graph()
-                        .body(marked.method())
-                        .syntax()
-                        .uses(marked.declaration())
-                        .isEmpty();
+                && body.syntax().uses(marked.declaration()).isEmpty();
         return !isUnused && !presented.isReaper(model.callee(marked.method()), marked.position());
     }
 
@@ -126,12 +123,10 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
     private void checkUnknownReceiver(MethodState body, Expression call) {
         for (Member target : EpochRequirements.of(body.module()).named(Trees.methodOf(call))) {
             if (mayRun(body, body.types().syntax().asCall(call), target)) {
-                body.report(
-                        Rule.UnverifiableEpoch,
-                        call.span(),
-                        "This call may run " + PathMessages.name(target)
-                                + ", but its epoch and its result are not checked, because the type of its receiver is unknown.",
-                        "Assign the receiver to a variable with a declared type.");
+                String message = "This call may run " + PathMessages.name(target)
+                        + ", but its epoch and its result are not checked, because the type of its receiver is unknown.";
+                String fix = "Assign the receiver to a variable with a declared type.";
+                body.report(Rule.UnverifiableEpoch, call.span(), message, fix);
                 return;
             }
         }
@@ -153,11 +148,11 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
     /** A pipeline of library calls may yield any object that went into it, whatever type is guessed for its end. */
     private boolean mayBeElement(MethodState body, Expression.Call call, String className) {
         StaticType inferred = body.callees().calledOn(call);
+        TypedBody typed = body.typed();
         return (inferred.guessed() || !inferred.isKnown())
-                && body.types()
-                        .syntax()
-                        .ingredients(body.typed().receiver(call))
-                        .anyMatch(each -> holds(body.typed().type(each), className));
+                && typed.syntax()
+                        .ingredients(typed.receiver(call))
+                        .anyMatch(each -> holds(typed.type(each), className));
     }
 
     private boolean holds(StaticType container, String className) {

@@ -77,9 +77,9 @@ public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
                 .flatMap(method -> reachedFrom(method).stream())
                 .distinct()
                 .flatMap(this::in);
-        return Stream.concat(
-                        ofMethods,
-                        graph.inFilesWith("FencedStatement").map(graph::body).flatMap(this::declaredIn))
+        Stream<Found> ofConstants =
+                graph.inFilesWith("FencedStatement").map(graph::body).flatMap(this::declaredIn);
+        return Stream.concat(ofMethods, ofConstants)
                 .filter(found -> found.mayWrite(table))
                 .flatMap(found -> assigned(found, table))
                 .collect(Collectors.toSet());

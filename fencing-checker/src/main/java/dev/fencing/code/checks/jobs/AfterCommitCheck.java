@@ -53,12 +53,9 @@ record AfterCommitCheck(CallGraph graph, JobStarts starts, SpringModel spring) {
     private Problem problem(Span at, Start start) {
         String job =
                 start.call().map(name -> name + " in ").orElse("The @FencedJob ") + PathMessages.name(start.member());
-        return new Problem(
-                Rule.JobInTransaction,
-                at,
-                job
-                        + " starts after a commit, while that transaction is still bound to the thread. It throws IllegalStateException, and its work is lost.",
-                fix(start));
+        String message = job + " starts after a commit, while that transaction is still bound to the thread."
+                + " It throws IllegalStateException, and its work is lost.";
+        return new Problem(Rule.JobInTransaction, at, message, fix(start));
     }
 
     String fix(Start start) {

@@ -185,15 +185,15 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
             return Optional.of(
                     new Refusal("its proxy cannot extend the final class " + name, "Make " + name + kind, false));
         }
-        return members.stream()
+        Optional<Member> finalMethod = members.stream()
                 .filter(each -> !CallGraph.isGenerated(each) && isFinalInstanceMethod(each))
-                .findFirst()
-                .filter(any ->
-                        members.stream().allMatch(each -> transactions.of(each).isEmpty()))
-                .map(member -> new Refusal(
-                        "its proxy cannot override the final method " + PathMessages.name(member),
-                        "Remove final, or move the job to another bean.",
-                        false));
+                .findFirst();
+        if (finalMethod.isEmpty()
+                || members.stream().anyMatch(each -> transactions.of(each).isPresent())) {
+            return Optional.empty();
+        }
+        String reason = "its proxy cannot override the final method " + PathMessages.name(finalMethod.get());
+        return Optional.of(new Refusal(reason, "Remove final, or move the job to another bean.", false));
     }
 
     /** Returns the job's class if that is final, or else a final bean that inherits the job. */

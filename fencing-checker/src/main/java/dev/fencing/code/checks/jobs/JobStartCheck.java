@@ -122,11 +122,9 @@ public final class JobStartCheck {
             String message = "The @FencedJob " + PathMessages.name(member)
                     + " stops the application at startup, because " + refusal.reason();
             Set<FencedTable> tables = paths.tables(member).isEmpty() ? withPredicate(member) : paths.tables(member);
-            new JobProblem(member, Rule.InvalidJob, job.span(), message, refusal.fix())
-                    .report(
-                            refusal.isCertain() ? tables : Set.of(),
-                            ". It is therefore no valid job, but writes",
-                            findings);
+            JobProblem problem = new JobProblem(member, Rule.InvalidJob, job.span(), message, refusal.fix());
+            problem.report(
+                    refusal.isCertain() ? tables : Set.of(), ". It is therefore no valid job, but writes", findings);
         });
     }
 

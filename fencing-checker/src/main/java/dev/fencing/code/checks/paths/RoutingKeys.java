@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -222,11 +223,9 @@ final class RoutingKeys {
                 .flatMap(call -> call.arguments().stream())
                 .map(pool -> new Mention(setUp, pool))
                 .toList();
-        for (Mention pool : Worklist.closure(
-                pools,
-                each -> graph.parameter(each) < 0
-                        ? Stream.empty()
-                        : graph.arguments(each.member(), graph.parameter(each)))) {
+        Function<Mention, Stream<Mention>> passed = each ->
+                graph.parameter(each) < 0 ? Stream.empty() : graph.arguments(each.member(), graph.parameter(each));
+        for (Mention pool : Worklist.closure(pools, passed)) {
             SourceFile file = pool.member().in().file();
             for (Expression.Call call : graph.body(pool.member()).syntax().calls()) {
                 List<Expression> arguments = call.arguments();

@@ -14,6 +14,7 @@ import dev.fencing.code.paths.Reach;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Rule;
+import java.util.function.Predicate;
 
 /**
  * Warns of a non-job writer in a callback that is stored, such as a lambda that is a bean. Its path begins at the code
@@ -26,9 +27,7 @@ record StoredWriterCheck(CallGraph graph, Paths paths) {
             Reach reach = step.reach();
             boolean isAccepted = reach.isCovered()
                     && reach.table().hasEpochColumn()
-                    && paths.start(step)
-                            .filter(start -> reach.from(start) != Reach.Verdict.ACCEPTED)
-                            .isEmpty();
+                    && paths.start(step).stream().allMatch(start -> reach.from(start) == Reach.Verdict.ACCEPTED);
             if (isAccepted
                     && (isStored(graph.body(member), step.at())
                             || (isFunction(member) && paths.start(step).isPresent()))) {
@@ -49,11 +48,9 @@ record StoredWriterCheck(CallGraph graph, Paths paths) {
 
     /** An object such as a {@code Runnable} can be stored like a lambda. */
     private boolean isFunction(Member member) {
+        Predicate<String> isCallback = type -> !graph.isApplication(type) && BackgroundWork.isCallback(type);
         return PlainCalls.runsFunction(member.method().name())
-                && graph.module()
-                        .hasSupertype(
-                                member.className(),
-                                type -> !graph.isApplication(type) && BackgroundWork.isCallback(type));
+                && graph.module().hasSupertype(member.className(), isCallback);
     }
 
     private boolean isStored(TypedBody body, Expression code) {

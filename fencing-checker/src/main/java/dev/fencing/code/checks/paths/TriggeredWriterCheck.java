@@ -105,9 +105,8 @@ public final class TriggeredWriterCheck {
         Reach reach = step.reach();
         return reach.cover() == Reach.Cover.DECLARED
                 && reach.check() == Reach.Check.NONE
-                && paths.start(step)
-                        .filter(start -> start == Start.JOB || reach.from(start) != Verdict.ACCEPTED)
-                        .isEmpty();
+                && paths.start(step).stream()
+                        .allMatch(start -> start != Start.JOB && reach.from(start) == Verdict.ACCEPTED);
     }
 
     /** Returns the jobs that trigger a write which their lease does not cover, or that have no lease. */
@@ -205,13 +204,10 @@ public final class TriggeredWriterCheck {
 
     /** Whether the job's call has an ordinary path to the table, which is rejected. */
     private boolean isReported(Visit job, PathStep write) {
+        Optional<Span> call = job.call().map(Expression::span);
         return paths.steps(job.member()).stream()
-                .filter(step -> job.call()
-                        .map(Expression::span)
-                        .equals(Optional.of(step.at().span())))
-                .filter(step -> paths.start(step)
-                        .filter(start -> step.reach().from(start) == Verdict.REJECTED)
-                        .isPresent())
+                .filter(step -> call.equals(Optional.of(step.at().span())))
+                .filter(step -> paths.start(step).map(step.reach()::from).equals(Optional.of(Verdict.REJECTED)))
                 .anyMatch(step -> step.reach().table().equals(write.reach().table()));
     }
 

@@ -83,8 +83,7 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
         Entities entities = Entities.of(module);
         List<Entity> written = sql.writes().stream()
                 .flatMap(write -> Target.tableOf(write).stream())
-                .flatMap(name ->
-                        entities.all().stream().filter(each -> each.name().equalsIgnoreCase(name.name())))
+                .flatMap(name -> entities.inQueries(name).stream())
                 .toList();
         if (written.size() != 1) {
             return Optional.empty();

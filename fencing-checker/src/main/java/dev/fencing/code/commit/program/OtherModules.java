@@ -82,10 +82,8 @@ public final class OtherModules {
     /** A method without a caller in this module may be one that only the handlers of a later module call. */
     private boolean mayBeOfRequests(Finding finding) {
         List<CallPaths.Entry> entries = finding.paths().map(CallPaths::entries).orElse(List.of());
-        return finding.table()
-                        .flatMap(table -> tables.fenced(Names.table(table)))
-                        .filter(FencedTable::requestsMayWrite)
-                        .isPresent()
+        Optional<FencedTable> table = finding.table().map(Names::table).flatMap(tables::fenced);
+        return table.filter(FencedTable::requestsMayWrite).isPresent()
                 && !entries.isEmpty()
                 && entries.stream().allMatch(each -> each.uncalled() && each.origin() != CallPaths.Origin.JOB);
     }

@@ -93,11 +93,9 @@ final class ProxyReader {
     }
 
     boolean mayHave(Member advice) {
-        return Aspects.of(graph)
-                .maySelect(
-                        advice,
-                        new Pointcuts(new AdvisedMethods(graph)
-                                .of(method, classes, simpleNames().toList())));
+        Pointcuts pointcuts = new Pointcuts(
+                new AdvisedMethods(graph).of(method, classes, simpleNames().toList()));
+        return Aspects.of(graph).maySelect(advice, pointcuts);
     }
 
     private Boundary boundary() {

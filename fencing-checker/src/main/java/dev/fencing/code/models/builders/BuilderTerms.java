@@ -69,21 +69,15 @@ record BuilderTerms(QueryBuilderModel builders) {
         Expression receiver = call.receiver().get();
         if (Libraries.ALL.onPart(call.name()).stream().anyMatch(Operation.Combines.class::isInstance)) {
             // A string is plain SQL here, and counts as unknown.
-            return Fragment.listed(
-                    Stream.concat(Stream.of(receiver), call.arguments().stream())
-                            .map(this::operands)
-                            .toList(),
-                    at);
+            Stream<Expression> parts = Stream.concat(Stream.of(receiver), call.arguments().stream());
+            return Fragment.listed(parts.map(this::operands).toList(), at);
         }
         // The arguments of a column's method are bound values, unless they may be columns themselves.
-        List<Expression> others = Stream.concat(
+        List<Fragment> columns = Stream.concat(
                         Stream.of(receiver), call.arguments().stream().filter(each -> !isValue(each)))
+                .map(each -> builders.read(each) instanceof Fragment part ? part : Fragment.unknown(at))
                 .toList();
-        return Fragment.listed(
-                others.stream()
-                        .map(each -> builders.read(each) instanceof Fragment part ? part : Fragment.unknown(at))
-                        .toList(),
-                at);
+        return Fragment.listed(columns, at);
     }
 
     private boolean isValue(Expression argument) {

@@ -120,6 +120,13 @@ public final class Entities {
         return List.copyOf(entities.values());
     }
 
+    /** Returns the entities that a name in a JPQL query may mean. */
+    public List<Entity> inQueries(TableName name) {
+        return all().stream()
+                .filter(each -> each.name().equalsIgnoreCase(name.name()))
+                .toList();
+    }
+
     /** Returns the qualified names of the entities whose simple names occur in the code of a file. */
     public List<String> namedIn(SourceFile file) {
         Named known = named.get(file);

@@ -39,10 +39,8 @@ public final class LockedQueries {
     /** Spells a locked query for the entities of a claim table as in SQL, with the stored value for each status. */
     public static SqlText withLock(ProgramIndex module, SqlText query, TableName name, ClaimTable table) {
         SqlText plain = query;
-        for (Entities.Entity entity : Entities.of(module).all()) {
-            if (entity.name().equalsIgnoreCase(name.name())) {
-                plain = new ClaimEntity(Entities.of(module), entity, table).withStatusLiterals(plain);
-            }
+        for (Entities.Entity entity : Entities.of(module).inQueries(name)) {
+            plain = new ClaimEntity(Entities.of(module), entity, table).withStatusLiterals(plain);
         }
         return SqlText.of(plain.text().replaceFirst("(?is)^.*?\\bFROM\\b", "SELECT * FROM") + " FOR UPDATE");
     }
