@@ -63,6 +63,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -216,16 +217,13 @@ public final class JavaChecker {
     public CheckResult check(SourceFile file) {
         collectProtocols();
         if (!program.declarations().isEmpty()) {
-            if (Diagnostics.evaluatesAll()) {
-                return checkEveryMember(file);
-            }
-            return Assumptions.of(program.module()).declared().isEmpty() ? checkSelected(file) : withAssumptions(file);
+            return Diagnostics.evaluatesAll() ? checkEveryMember(file) : withAssumptions(file, this::checkSelected);
         }
         // UnmediatedEffect is the only rule that needs no table, and it applies only to handlers.
         if (!file.text().contains("FencedHandler")) {
             return CheckResult.empty();
         }
-        return Results.filter(checkEveryMember(file), each -> each.rule() == Rule.UnmediatedEffect, site -> false);
+        return Results.filter(checkWhole(file), each -> each.rule() == Rule.UnmediatedEffect, site -> false);
     }
 
     /**
@@ -233,7 +231,7 @@ public final class JavaChecker {
      */
     public CheckResult checkEveryMember(SourceFile file) {
         collectProtocols();
-        return finish(file, files.evaluateEveryMember(file));
+        return withAssumptions(file, this::checkWhole);
     }
 
     void limitTo(Focus focus) {
@@ -294,19 +292,26 @@ public final class JavaChecker {
                 file, key -> files.take(file).map(local -> finish(file, local)).orElseGet(CheckResult::empty));
     }
 
+    private CheckResult checkWhole(SourceFile file) {
+        return finish(file, files.evaluateEveryMember(file));
+    }
+
     /** The proof that uses an assumption may begin in any file, so all are checked before the first is reported. */
-    private CheckResult withAssumptions(SourceFile file) {
+    private CheckResult withAssumptions(SourceFile file, Function<SourceFile, CheckResult> check) {
+        if (Assumptions.of(program.module()).declared().isEmpty()) {
+            return check.apply(file);
+        }
         if (assumptions == null) {
             for (SourceFile each : program.module().files()) {
                 try {
-                    checkSelected(each);
+                    check.apply(each);
                 } catch (RuntimeException | StackOverflowError e) {
                     // It is thrown again when this file is checked.
                 }
             }
             assumptions = new AssumptionCheck(program.orm().graph(), program.today());
         }
-        CheckResult result = assumptions.addTo(checkSelected(file), file);
+        CheckResult result = assumptions.addTo(check.apply(file), file);
         return suppressions ? Suppressions.in(file).apply(result) : result;
     }
 

@@ -19,6 +19,7 @@ import dev.fencing.fixtures.corpus.CodeBase;
 import dev.fencing.fixtures.corpus.Downloads;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.io.IOException;
@@ -54,6 +55,18 @@ final class OnDemandTest {
     @Tag("long")
     void everyLabelledCase() {
         assertThat(Corpus.java()).hasSizeGreaterThan(200).allSatisfy(OnDemandTest::assertSame);
+    }
+
+    @Test
+    void assumptionsAreJudgedEitherWay() {
+        List<JavaFile> files = List.of(new JavaFile("Job.java", """
+            import dev.fencing.annotations.*;
+            class Job { @FencingAssumption(premises = Premise.SAME_JOB, reason = "one job") void run() {} }
+            """));
+
+        assertThat(assertSame(files, TableOptions.parse("goods", "")))
+                .extracting(Finding::rule)
+                .containsExactly(Rule.UnusedAllowance);
     }
 
     /** Only some members of these files are evaluated, and the write needs others than the one with the sink. */
