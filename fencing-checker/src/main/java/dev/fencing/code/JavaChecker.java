@@ -304,7 +304,7 @@ public final class JavaChecker {
         if (assumptions == null) {
             for (SourceFile each : program.module().files()) {
                 try {
-                    check.apply(each);
+                    var unused = check.apply(each);
                 } catch (RuntimeException | StackOverflowError e) {
                     // It is thrown again when this file is checked.
                 }
