@@ -9,9 +9,15 @@ public final class DataSources {
 
     public static final String SET_DEFAULT_TARGET = "setDefaultTargetDataSource";
 
+    /** Hibernate calls this method for the tenant of a session. */
+    public static final String TENANT_METHOD = "resolveCurrentTenantIdentifier";
+
+    /** The name of each type with which Hibernate gives a tenant its own connections contains this. */
+    public static final String TENANT_CONNECTIONS = "MultiTenantConnectionProvider";
+
     /** Spring or Hibernate calls these methods to choose the database of a connection. */
     public static final List<String> ROUTING_METHODS =
-            List.of("determineCurrentLookupKey", "determineTargetDataSource", "resolveCurrentTenantIdentifier");
+            List.of("determineCurrentLookupKey", "determineTargetDataSource", TENANT_METHOD);
 
     /** The annotation with which dynamic-datasource selects a pool. */
     public static final String DYNAMIC_ANNOTATION = "com.baomidou.dynamic.datasource.annotation.DS";

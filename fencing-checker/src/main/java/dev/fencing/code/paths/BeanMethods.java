@@ -8,6 +8,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
@@ -23,12 +24,14 @@ final class BeanMethods {
 
     private final CallGraph graph;
     private final List<Member> declared;
+    private final List<Member> pools;
 
     BeanMethods(CallGraph graph) {
         this.graph = graph;
         this.declared = graph.inFilesWith("Bean")
                 .filter(each -> Names.hasAnnotation(each.method().annotations(), ThreadTransactions::declaresBean))
                 .toList();
+        this.pools = declared.stream().filter(BeanMethods::isPool).toList();
     }
 
     /** Traces what Spring injects into a field or parameter. */
@@ -111,7 +114,19 @@ final class BeanMethods {
     }
 
     private boolean areAlternatives(List<Member> beans) {
-        return beans.stream().allMatch(each -> Names.hasAnnotation(graph.annotations(each), DataSources::isCondition));
+        return beans.stream().noneMatch(each -> conditions(each).isEmpty());
+    }
+
+    /** Returns the annotations, as they are written, that let a bean exist only in some deployments. */
+    List<String> conditions(Member bean) {
+        return graph.annotations(bean).stream()
+                .filter(each -> DataSources.isCondition(Names.simple(each.type())))
+                .map(each -> SourceText.compact(bean.in().file(), each.span()))
+                .toList();
+    }
+
+    List<Member> pools() {
+        return pools;
     }
 
     boolean isDeclared(String name) {
@@ -120,17 +135,16 @@ final class BeanMethods {
 
     /** Traces the results of methods, which need not declare beans. */
     Optional<Stream<Mention>> results(List<Member> methods) {
-        List<Member> pools = declared.stream().filter(BeanMethods::isPool).toList();
         boolean other = methods.stream()
                 .filter(pools::contains)
-                .anyMatch(pool -> hasRival(pool, pools) && !isPrimary(pool) && !hasDefaultName(pool));
+                .anyMatch(pool -> hasRival(pool) && !isPrimary(pool) && !hasDefaultName(pool));
         return other
                 ? Optional.empty()
                 : Optional.of(
                         methods.stream().filter(each -> !pools.contains(each)).flatMap(graph::results));
     }
 
-    private boolean hasRival(Member pool, List<Member> pools) {
+    private boolean hasRival(Member pool) {
         return pools.stream()
                 .anyMatch(other -> !other.equals(pool) && graph.module().runTogether(pool.in(), other.in()));
     }

@@ -150,13 +150,17 @@ public final class PoolTracer {
 
     /** Returns the name of the bean from which a library's call gets its pool, or nothing if that is a job's pool. */
     public Optional<String> otherPool(Member member, Expression.Call call) {
-        return traceToOtherPool(new Mention(member, executor(graph.body(member), call)), origin -> {})
-                .flatMap(this::beanName);
+        return otherPool(new Mention(member, executor(graph.body(member), call)));
     }
 
-    /** Whether a value is known to get its pool from another bean than a job's, or from no bean at all. */
-    boolean hasOtherPool(Mention value) {
-        return traceToOtherPool(value, origin -> {}).flatMap(this::beanName).isPresent();
+    Optional<String> otherPool(Mention value) {
+        return traceToOtherPool(value, origin -> {}).flatMap(this::beanName);
+    }
+
+    /** Returns the tracer for the code that a bean method runs on its own configuration. */
+    PoolTracer in(Member bean) {
+        boolean hasOneClass = graph.subtypes(bean.className()).findAny().isEmpty();
+        return hasOneClass ? new PoolTracer(graph, beans, Optional.of(bean.className())) : this;
     }
 
     BeanMethods beans() {
@@ -283,7 +287,7 @@ public final class PoolTracer {
                 && beans.isDeclared(name);
     }
 
-    private List<Member> targets(TypedBody body, Expression.Call call) {
+    List<Member> targets(TypedBody body, Expression.Call call) {
         List<String> classes = self.map(graph.module()::withSupertypes).orElse(List.of());
         return Trees.isItself(body.receiver(call))
                         && classes.contains(body.member().className())

@@ -11,7 +11,6 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +52,7 @@ public final class SessionFactories {
     private final List<Scan> scans = new ArrayList<>();
     private final boolean areDeclared;
     private final Map<String, List<Factory>> byType = new HashMap<>();
+    private final Map<Member, Factory> byBean = new HashMap<>();
 
     private SessionFactories(CallGraph graph) {
         this.graph = graph;
@@ -69,9 +68,34 @@ public final class SessionFactories {
         return graph.module().shared(SessionFactories.class, "", () -> new SessionFactories(graph));
     }
 
+    /** Whether the sources declare any factory. */
+    public boolean areDeclared() {
+        return areDeclared;
+    }
+
     /** Whether each factory that a type may have is known to be on another pool than a job's. */
     public boolean isOnOtherPool(String type) {
-        return !of(type).isEmpty() && of(type).stream().allMatch(each -> each.isOnOtherPool() == Match.ALWAYS);
+        return areOnOtherPool(of(type));
+    }
+
+    public static boolean areOnOtherPool(List<Factory> factories) {
+        return !factories.isEmpty() && factories.stream().allMatch(each -> each.isOnOtherPool() == Match.ALWAYS);
+    }
+
+    /**
+     * Returns the factories that may store a member's change of an entity. If the default factory has the entity too,
+     * another one stores it only in a transaction of its own manager. So a repository that reads a replica does not
+     * count.
+     */
+    public List<Factory> ofChange(Member member, String entity) {
+        List<Factory> all = of(entity);
+        if (all.stream().allMatch(each -> each.isOnOtherPool() == Match.NEVER)) {
+            return all;
+        }
+        boolean isOfDefault = all.stream().anyMatch(each -> each.isOnOtherPool() == Match.NEVER)
+                || defaults(beans(JPA).toList())
+                        .allMatch(bean -> judge(bean).isOnOtherPool() == Match.NEVER && mayManage(bean, entity));
+        return isOfDefault && !new TransactionManagers(graph, beans).mayUseOther(member) ? List.of() : all;
     }
 
     /** Returns the factories that a type may have; none if that is Boot's, or if it needs none. */
@@ -124,8 +148,9 @@ public final class SessionFactories {
                 .filter(each -> module.runTogether(each.in(), type))
                 .toList();
         List<Scan> own = scans.stream()
-                .filter(each ->
-                        each.library().equals(library) && module.runTogether(each.in(), type) && includes(each, type))
+                .filter(each -> each.library().equals(library)
+                        && module.runTogether(each.in(), type)
+                        && new PackageScans(graph, each.in()).includes(each.annotation(), type))
                 .toList();
         if (!own.isEmpty()) {
             return own.stream().flatMap(scan -> scan.factory().isEmpty() ? byDefault(all) : named(scan));
@@ -138,6 +163,10 @@ public final class SessionFactories {
     }
 
     private Stream<Factory> byDefault(List<Member> all) {
+        return defaults(all).map(this::judge);
+    }
+
+    private Stream<Member> defaults(List<Member> all) {
         List<Member> primary = all.stream()
                 .filter(each -> beans.isPrimary(each) || beans.hasDefaultName(each))
                 .toList();
@@ -146,8 +175,7 @@ public final class SessionFactories {
                 .stream()
                         .filter(bean -> bean.method().annotations().stream()
                                 .noneMatch(each -> Attribute.constants(each, "defaultCandidate")
-                                        .contains("false")))
-                        .map(this::judge);
+                                        .contains("false")));
     }
 
     private Stream<Factory> named(Scan scan) {
@@ -161,46 +189,26 @@ public final class SessionFactories {
     }
 
     private Factory judge(Member bean) {
-        boolean isOther = graph.results(bean).anyMatch(PoolTracer.of(graph)::hasOtherPool);
-        Span at = bean.method().annotations().get(0).span();
-        return new Factory(bean.in(), at, bean.method().name(), isOther ? Match.ALWAYS : Match.NEVER);
+        return byBean.computeIfAbsent(bean, key -> {
+            Span at = bean.method().annotations().get(0).span();
+            return new Factory(bean.in(), at, bean.method().name(), new PoolBeans(graph, beans).isOnOtherPool(bean));
+        });
     }
 
-    private boolean includes(Scan scan, Known type) {
-        List<String> packages = Stream.of("value", "basePackages", "basePackageClasses")
-                .flatMap(element -> scan.annotation().value(element).stream())
-                .flatMap(value -> packages(value, scan.in()))
-                .toList();
-        boolean isMarked = Attribute.constants(scan.annotation(), "annotationClass").stream()
-                .allMatch(each -> Trees.hasAnnotation(type.type().annotations(), Names.simple(each)));
-        return isMarked
-                && (packages.isEmpty() ? List.of(scan.in().file().packageName()) : packages)
-                        .stream().anyMatch(each -> isBelow(type.type().qualifiedName(), each));
+    /** A factory whose packages are not in view may have any entity. */
+    private boolean mayManage(Member factory, String entity) {
+        return entityPackages(factory).findAny().isEmpty() || manages(factory, entity);
     }
 
     private boolean manages(Member factory, String entity) {
+        return entityPackages(factory).anyMatch(each -> PackageScans.isBelow(entity, each));
+    }
+
+    private Stream<String> entityPackages(Member factory) {
         return graph.body(factory).syntax().calls().stream()
                 .filter(call -> call.name().equals("packages") || call.name().equals("setPackagesToScan"))
                 .flatMap(call -> call.arguments().stream())
-                .flatMap(each -> packages(each, factory.in()))
-                .anyMatch(each -> isBelow(entity, each));
-    }
-
-    private Stream<String> packages(Expression value, Known in) {
-        return Trees.elements(value).stream()
-                .flatMap(each -> each instanceof Expression.ClassLiteral marker
-                        ? Stream.of(Names.parent(module.qualified(marker.type(), in)))
-                        : module.strings(each, in).stream().flatMap(list -> Stream.of(list.split("[,;\\s]+"))));
-    }
-
-    /** A package may have wildcards, as in {@code shop.**.mapper}. */
-    private static boolean isBelow(String type, String pattern) {
-        String expression = Stream.of(pattern.split("\\."))
-                .map(part -> part.equals("**")
-                        ? "(?:[^.]+\\.)*"
-                        : Pattern.quote(part).replace("*", "\\E[^.]*\\Q") + "\\.")
-                .collect(Collectors.joining());
-        return pattern.isEmpty() || Pattern.compile(expression).matcher(type).lookingAt();
+                .flatMap(new PackageScans(graph, factory.in())::packages);
     }
 
     private Stream<Member> beans(Library library) {

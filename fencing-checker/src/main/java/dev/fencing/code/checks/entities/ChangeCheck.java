@@ -70,10 +70,12 @@ public record ChangeCheck(OrmAnalysis orm, FileFindings findings, OrmWrites reco
                         && change.attribute()
                                 .filter(each -> orm.entities().isEpoch(each, table))
                                 .isPresent();
+                boolean isOnOtherPool = SessionFactories.areOnOtherPool(
+                        SessionFactories.of(orm.graph()).ofChange(member, entity.className()));
                 recorder.record(
                         at,
                         site.at().span(),
-                        new Reach(table, !SessionFactories.of(orm.graph()).isOnOtherPool(entity.className()), true)
+                        new Reach(table, !isOnOtherPool, true)
                                 .of(new WrittenObjects(orm.graph()).changed(member, site, written.getValue())),
                         new Wording(
                                 OrmWrites.DIRTY_CHECK,

@@ -11,6 +11,7 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Match;
+import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.paths.DynamicPools;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.PathWrite;
@@ -81,6 +82,7 @@ public final class OtherDatabaseCheck {
 
     private record Selection(Known in, Annotation annotation) {}
 
+    private final OrmAnalysis orm;
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Contexts contexts;
@@ -88,6 +90,7 @@ public final class OtherDatabaseCheck {
     private @Nullable List<Found> found;
 
     public OtherDatabaseCheck(OrmAnalysis orm, Paths paths) {
+        this.orm = orm;
         this.graph = orm.graph();
         this.module = graph.module();
         this.contexts = orm.scopes();
@@ -138,7 +141,7 @@ public final class OtherDatabaseCheck {
         if (jobs.isEmpty()) {
             return all;
         }
-        RoutingKeys keys = new RoutingKeys(graph);
+        RoutingKeys keys = new RoutingKeys(orm);
         Set<Key> seen = new HashSet<>();
         for (PathStep first : jobs) {
             Member job = first.member();
@@ -269,12 +272,29 @@ public final class OtherDatabaseCheck {
     }
 
     private Optional<Cause> ofFactory(PathStep step) {
-        if (!(step.at() instanceof Expression.Call call)) {
-            return Optional.empty();
-        }
-        return SessionFactories.of(graph).of(graph.body(step.member()).owner(call)).stream()
+        return factories(step)
                 .filter(each -> each.isOnOtherPool() != Match.NEVER)
                 .map(each -> Cause.possible(Member.initializers(each.in()), each.at(), "The factory " + each.name()))
                 .findFirst();
+    }
+
+    /** Returns the factories of the entity that a step changes, or else of the object that it calls. */
+    private Stream<SessionFactories.Factory> factories(PathStep step) {
+        SessionFactories factories = SessionFactories.of(graph);
+        Member member = step.member();
+        List<Entity> changed = !factories.areDeclared() || step.own().isEmpty()
+                ? List.of()
+                : orm.changesIn(member).stream()
+                        .filter(site -> site.at().span().equals(step.at().span()))
+                        .flatMap(site ->
+                                orm
+                                        .changed(member, site)
+                                        .getOrDefault(step.reach().table(), List.of())
+                                        .stream())
+                        .toList();
+        if (changed.isEmpty() && step.at() instanceof Expression.Call call) {
+            return factories.of(graph.body(member).owner(call)).stream();
+        }
+        return changed.stream().flatMap(entity -> factories.ofChange(member, entity.className()).stream());
     }
 }

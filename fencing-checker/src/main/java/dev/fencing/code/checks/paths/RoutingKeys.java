@@ -4,15 +4,18 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.spring.SpringModel;
+import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
@@ -57,8 +60,8 @@ final class RoutingKeys {
     private final Set<String> defaultKeys = new HashSet<>();
     private final Map<Member, List<Change>> changes = new HashMap<>();
 
-    RoutingKeys(CallGraph graph) {
-        this.graph = graph;
+    RoutingKeys(OrmAnalysis orm) {
+        this.graph = orm.graph();
         this.module = graph.module();
         Stream<Mention> holders = module.mentions()
                 .find(DataSources.DYNAMIC_KEY)
@@ -67,7 +70,7 @@ final class RoutingKeys {
                         .named(use.at())
                         .flatMap(module::type)
                         .isEmpty());
-        List<KnownField> keyFields = keyFields().toList();
+        List<KnownField> keyFields = keyFields(orm).toList();
         this.hasOwnRouter = !keyFields.isEmpty();
         Stream.concat(keyFields.stream().flatMap(new Usages(module)::aliases), holders)
                 .forEach(this::addDirectChanges);
@@ -189,18 +192,27 @@ final class RoutingKeys {
                 new Mention(member, call), key.filter(each -> !restores && !Trees.isLiteral(each.at(), "null")));
     }
 
-    private Stream<KnownField> keyFields() {
-        List<Member> routers = DataSources.ROUTING_METHODS.stream()
+    private Stream<KnownField> keyFields(OrmAnalysis orm) {
+        List<String> names = DataSources.ROUTING_METHODS.stream()
+                .filter(name -> !(name.equals(DataSources.TENANT_METHOD) && isTenantOnlyColumn(orm)))
+                .toList();
+        List<Member> routers = names.stream()
                 .flatMap(graph::inFilesWith)
-                .filter(each -> graph.body(each)
-                        .syntax()
-                        .nodes(Method.class)
-                        .anyMatch(method -> DataSources.ROUTING_METHODS.contains(method.name())))
+                .filter(each ->
+                        graph.body(each).syntax().nodes(Method.class).anyMatch(method -> names.contains(method.name())))
                 .toList();
         return Links.of(graph).below(routers).stream()
                 .map(graph::body)
                 .flatMap(body -> body.syntax().expressions().stream().flatMap(each -> body.field(each).stream()))
                 .filter(known -> known.field().type().endsWith("ThreadLocal"));
+    }
+
+    /** With {@code @TenantId}, all tenants share one database, unless a provider gives each its own connections. */
+    private boolean isTenantOnlyColumn(OrmAnalysis orm) {
+        return Entities.of(module).all().stream()
+                        .flatMap(entity -> orm.entities().attributes(entity).stream())
+                        .anyMatch(each -> each.annotation("TenantId").isPresent())
+                && module.files().stream().noneMatch(file -> SourceText.contains(file, DataSources.TENANT_CONNECTIONS));
     }
 
     /**
