@@ -143,7 +143,8 @@ public final class FrameworkCalls {
                 .anyMatch(each -> !isUnrelated(listener, body.type(each).name()));
     }
 
-    private boolean isUnrelated(Member listener, String type) {
+    /** Whether a listener certainly receives no event of a type. */
+    public boolean isUnrelated(Member listener, String type) {
         return (graph.isApplication(type) || Names.isTextType(type))
                 && events(listener).noneMatch(event -> module.areRelated(type, event));
     }

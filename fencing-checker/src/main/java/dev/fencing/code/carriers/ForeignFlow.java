@@ -75,7 +75,10 @@ public final class ForeignFlow {
             return flow.operands.stream()
                     .filter(each -> type.isEmpty() || flow.mayHaveClass(each.getKey(), each.getValue(), type.get()))
                     .map(each -> new CallOperand(
-                            each.getKey().frame().member(), each.getKey().call(), each.getValue()))
+                            each.getKey().frame().member(),
+                            each.getKey().call(),
+                            each.getValue(),
+                            new Arrival(flow.frames, each.getKey().frame())))
                     .toList();
         });
     }

@@ -58,17 +58,26 @@ public final class TriggeredWriterCheck {
      * @param isAtLimit whether the search for what runs this place has run out of steps
      */
     private record Visit(
-            Member member, Optional<Expression> call, boolean isOutside, boolean isCertain, boolean isAtLimit) {
+            Member member,
+            Optional<Expression> call,
+            Payload payload,
+            boolean isOutside,
+            boolean isCertain,
+            boolean isAtLimit) {
         Key key() {
-            return new Key(member, call.map(Expression::span), isOutside, isCertain);
+            return new Key(member, call.map(Expression::span), payload, isOutside, isCertain);
+        }
+
+        boolean isError() {
+            return isCertain && payload == Payload.Own.KNOWN;
         }
     }
 
-    private record Key(Member member, Optional<Span> call, boolean isOutside, boolean isCertain) {}
+    private record Key(Member member, Optional<Span> call, Payload payload, boolean isOutside, boolean isCertain) {}
 
     private record Found(PathStep write, Visit job) {
         Member reportedIn() {
-            return job.isCertain() ? job.member() : write.member();
+            return job.isError() ? job.member() : write.member();
         }
     }
 
@@ -95,7 +104,7 @@ public final class TriggeredWriterCheck {
         // One change settles a member, however many of its calls write and however many jobs trigger it.
         Set<String> warned = new HashSet<>();
         for (Found each : found.getOrDefault(member, List.of())) {
-            if (each.job().isCertain() || warned.add(each.write().table())) {
+            if (each.job().isError() || warned.add(each.write().table())) {
                 report(each.write(), each.job(), findings);
             }
         }
@@ -137,6 +146,10 @@ public final class TriggeredWriterCheck {
                 jobs.add(next);
             }
         }
+        // A job that is known to trigger the write needs no warning that it may.
+        List<Member> known =
+                jobs.stream().filter(Visit::isError).map(Visit::member).toList();
+        jobs.removeIf(each -> !each.isError() && known.contains(each.member()));
         jobs.sort(Comparator.comparing(Visit::isAtLimit).thenComparing(each -> PathMessages.name(each.member())));
         return jobs;
     }
@@ -149,16 +162,33 @@ public final class TriggeredWriterCheck {
     private Stream<Visit> above(Visit below) {
         Member member = below.member();
         Stream<Visit> callers = Links.of(graph).to(member).stream()
-                .map(link -> new Visit(
-                        link.caller(),
-                        Optional.of(link.call()),
-                        below.isOutside() || leavesThread(link.caller(), link.places()),
-                        below.isCertain() && link.certain() && contexts.isChecked(link.caller()),
-                        false));
+                .flatMap(link -> below.payload()
+                        .at(graph, link.caller(), link.call())
+                        .map(payload -> new Visit(
+                                link.caller(),
+                                Optional.of(link.call()),
+                                payload,
+                                below.isOutside() || leavesThread(link.caller(), link.places()),
+                                below.isCertain() && link.certain() && contexts.isChecked(link.caller()),
+                                false)));
         Stream<Trigger> others = Stream.concat(
                 triggers.of(member).stream(),
                 below.call().stream().flatMap(call -> triggers.ofCallbacks(member, call)));
-        return Stream.concat(callers, others.map(each -> visit(each, below.isOutside(), false)));
+        return Stream.concat(
+                callers,
+                others.flatMap(each -> carrying(each, below.payload()))
+                        .map(each -> visit(each, below.isOutside(), false)));
+    }
+
+    /** A helper may wrap its task in a decorator. What runs that one is then known to get the task from the helper. */
+    private Stream<Trigger> carrying(Trigger trigger, Payload payload) {
+        if (!(payload instanceof Payload.Task) || !(trigger.call().orElse(null) instanceof Expression.Call call)) {
+            return Stream.of(trigger);
+        }
+        List<Trigger> passing = payload.at(graph, trigger.member(), call)
+                .map(each -> new Trigger(trigger.member(), trigger.call(), trigger.kind(), each))
+                .toList();
+        return passing.isEmpty() ? Stream.of(trigger) : passing.stream();
     }
 
     private Visit visit(Trigger trigger, boolean isOutside, boolean isCertain) {
@@ -174,6 +204,7 @@ public final class TriggeredWriterCheck {
         return new Visit(
                 member,
                 trigger.call(),
+                trigger.payload(),
                 isOutside || leavesJob || leavesThread(member, places),
                 isCertain && trigger.kind() == Kind.OTHER_THREAD && contexts.isChecked(member),
                 trigger.kind() == Kind.NOT_FOLLOWED);
@@ -216,7 +247,7 @@ public final class TriggeredWriterCheck {
         String fix = write.reach().table().hasEpochColumn()
                 ? "Make this write in the job itself, with a @FencedWrite method."
                 : "Move this write into the job, under its @FencedJob and on its thread. If a stale write does no harm, give the @NonJobWriter background = true.";
-        if (job.isCertain()) {
+        if (job.isError()) {
             String message = "This call makes " + PathMessages.name(write.member()) + " write the fenced table " + table
                     + " on another thread, outside any job. The @NonJobWriter on the way checks no lease.";
             findings.add(

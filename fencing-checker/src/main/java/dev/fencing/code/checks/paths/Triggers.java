@@ -59,7 +59,11 @@ final class Triggers {
     }
 
     /** A call in a member, or else all of that member. */
-    record Trigger(Member member, Optional<Expression> call, Kind kind) {}
+    record Trigger(Member member, Optional<Expression> call, Kind kind, Payload payload) {
+        Trigger(Member member, Optional<Expression> call, Kind kind) {
+            this(member, call, kind, Payload.Own.KNOWN);
+        }
+    }
 
     private final OrmAnalysis orm;
     private final CallGraph graph;
@@ -157,7 +161,10 @@ final class Triggers {
         for (Links.Link link : Links.of(graph).to(listener)) {
             if (leavesThread
                     && ThreadTransactions.eventMethods().contains(link.call().name())) {
-                found.add(new Trigger(link.caller(), Optional.of(link.call()), Kind.OTHER_THREAD));
+                new Payload.Event(listener, 0)
+                        .at(graph, link.caller(), link.call())
+                        .forEach(event -> found.add(
+                                new Trigger(link.caller(), Optional.of(link.call()), Kind.OTHER_THREAD, event)));
             }
         }
         calls(
@@ -221,7 +228,7 @@ final class Triggers {
             Optional<List<CallOperand>> calls = objects.calls(origin, method.className())
                     .map(all ->
                             all.stream().filter(each -> mayRun(each, method)).toList());
-            return users(origin, calls, isTask ? Kind.OTHER_THREAD : Kind.UNKNOWN_THREAD);
+            return users(origin, method.className(), calls, isTask ? Kind.OTHER_THREAD : Kind.UNKNOWN_THREAD);
         });
     }
 
@@ -250,7 +257,7 @@ final class Triggers {
         Optional<List<CallOperand>> calls =
                 ForeignFlow.calls(module, closure, Optional.empty(), this::isCarried, budget);
         // The paths through the callback's own member are judged as usual.
-        return users(closure, calls, Kind.UNKNOWN_THREAD)
+        return users(closure, "", calls, Kind.UNKNOWN_THREAD)
                 .filter(each ->
                         each.kind() == Kind.NOT_FOLLOWED || !each.member().equals(closure.member()))
                 .toList();
@@ -262,14 +269,18 @@ final class Triggers {
                 && ThreadTransactions.carriesJob(graph.body(task.member()).owner(call), call.name());
     }
 
-    private Stream<Trigger> users(Mention object, Optional<List<CallOperand>> calls, Kind asTask) {
+    private Stream<Trigger> users(Mention object, String type, Optional<List<CallOperand>> calls, Kind asTask) {
         if (calls.isEmpty()) {
             return Stream.of(new Trigger(object.member(), Optional.empty(), Kind.NOT_FOLLOWED));
         }
         List<Trigger> found = new ArrayList<>();
         for (CallOperand each : calls.get()) {
             Optional<Kind> kind = place(each, asTask);
-            kind.ifPresent(place -> found.add(new Trigger(each.member(), Optional.of(each.call()), place)));
+            kind.ifPresent(place -> {
+                Payload task =
+                        new Payload.Task(object.member(), type, each.arrival()).in(graph, each.member(), each.call());
+                found.add(new Trigger(each.member(), Optional.of(each.call()), place, task));
+            });
             // A library that is given the callback may keep it as a subscriber.
             if (kind.equals(Optional.of(Kind.UNKNOWN_THREAD))
                     && !each.isReceiver()
