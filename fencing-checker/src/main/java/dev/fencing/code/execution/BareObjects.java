@@ -5,6 +5,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.carriers.CallOperand;
 import dev.fencing.code.carriers.ForeignFlow;
+import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.Operation;
@@ -217,6 +218,8 @@ public final class BareObjects {
     public boolean isOnlyDescribed(TypedBody body, Expression object) {
         return body.syntax()
                 .consumer(object)
+                // A timer also runs what it measures.
+                .filter(call -> !CallbackUse.of(body.owner(call), call.name()).isInPlace())
                 .filter(call -> body.operations(call).contains(new Operation.Logs())
                         || module.hasSupertype(body.owner(call), SpringTransactions::onlyDescribesBean))
                 .isPresent();

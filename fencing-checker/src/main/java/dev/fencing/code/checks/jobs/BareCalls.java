@@ -12,6 +12,7 @@ import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.Match;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -125,29 +126,35 @@ record BareCalls(CallGraph graph, Member job) {
         return body.type(body.receiver(call)).isKnown() ? Match.NEVER : Match.MAYBE;
     }
 
-    /** A library finds the job through an interface that it asks for, or by reflection. */
+    /**
+     * A library may run the job through an interface that the job implements, or by reflection. It may do so even if it
+     * asks only for an {@code Object}, as Kafka's {@code setMessageListener} does.
+     */
     private boolean mayRunInLibrary(TypedBody body, Expression.Call call, int position) {
         String owner = body.owner(call);
         boolean isGenerated = body.field(call).isPresent()
                 || (graph.module().type(owner).isPresent() && call.name().equals(BodySyntax.CONSTRUCTOR));
-        if (!body.targets(call).isEmpty()
-                || isGenerated
-                || body.operands(call, position, false).stream()
-                        .allMatch(each -> BareObjects.of(graph).isOnlyDescribed(body, each))) {
-            return false;
-        } else if (findsByReflection(body, call)) {
-            return true;
-        } else if (graph.withOverridden(job).noneMatch(new SecondCallers(graph)::overridesLibrary)) {
+        if (!body.targets(call).isEmpty() || isGenerated) {
             return false;
         }
+        boolean implementsLibrary = graph.withOverridden(job).anyMatch(new SecondCallers(graph)::overridesLibrary);
         List<Callee> callees = body.types().callees().candidates(call, owner, call.name());
-        if (callees.isEmpty()) {
-            return !Containers.onlyHoldsOrPrints(owner, call.name());
+        if (implementsLibrary && callees.stream().anyMatch(this::asksForJob)) {
+            return true;
+        } else if (body.operands(call, position, false).stream()
+                .allMatch(each -> BareObjects.of(graph).isOnlyDescribed(body, each))) {
+            return false;
         }
-        return callees.stream()
-                .flatMap(callee -> callee.parameterTypes().stream())
-                .map(type -> type.replace("[]", ""))
-                .anyMatch(this::isSupertype);
+        // The JDK runs no object for whose interface it has not asked.
+        boolean onlyHolds = (owner.startsWith("java.") && !callees.isEmpty())
+                || Containers.onlyHoldsOrPrints(owner, call.name())
+                || Containers.returnsArgument(call.name())
+                || body.operations(call).contains(new Operation.IgnoresSql());
+        return findsByReflection(body, call) || (implementsLibrary && !onlyHolds);
+    }
+
+    private boolean asksForJob(Callee callee) {
+        return callee.parameterTypes().stream().anyMatch(type -> isSupertype(type.replace("[]", "")));
     }
 
     /** The library is given a method's name, or the job has one of its annotations, as with an event bus. */
