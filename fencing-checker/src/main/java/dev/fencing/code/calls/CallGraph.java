@@ -164,7 +164,7 @@ public final class CallGraph {
     /**
      * Returns the methods of the application that stand for a method in a class, and that no other one overrides there.
      */
-    List<Member> selected(String type, Callee method) {
+    public List<Member> selected(String type, Callee method) {
         return selected.computeIfAbsent(Map.entry(type, method), key -> {
             List<Member> all = inherited(type, method.name()).stream()
                     .filter(each -> module.methods().overrides(each, method, type))

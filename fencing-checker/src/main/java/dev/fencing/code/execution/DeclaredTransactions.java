@@ -1,10 +1,8 @@
 package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Annotation;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,10 +35,5 @@ public record DeclaredTransactions(CallGraph graph) {
     /** Whether the nearest one is on the method, or on one that it overrides, rather than on a class. */
     boolean isOnMethod(Member member) {
         return graph.inheritedAnnotations(member).anyMatch(each -> each.is(Transactions.ANNOTATION));
-    }
-
-    /** Whether the proxy runs the method on another thread. */
-    boolean isAsynchronous(Member member) {
-        return Names.hasAnnotation(graph.annotations(member), BackgroundWork::isAsynchronous);
     }
 }

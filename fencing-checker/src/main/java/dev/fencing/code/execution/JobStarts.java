@@ -119,7 +119,7 @@ public final class JobStarts {
         }
         boolean proxied = !Trees.isItself(body.receiver(call));
         return FrameworkCalls.of(graph).inPlace(body, call).stream().flatMap(callee -> {
-            if (proxied && declared.isAsynchronous(callee)) {
+            if (proxied && Placements.of(graph).isAsynchronous(callee)) {
                 return Stream.empty();
             } else if (jobs.annotation(callee).isPresent()) {
                 return ProxyTracer.of(graph)

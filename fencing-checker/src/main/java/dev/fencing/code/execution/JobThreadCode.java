@@ -41,7 +41,7 @@ public final class JobThreadCode {
     private Set<Member> jobsThatCall(Member member) {
         if (new FencedJobMethods(graph).isJob(member)) {
             return Set.of(member);
-        } else if (new DeclaredTransactions(graph).isAsynchronous(member)) {
+        } else if (placements.isAsynchronous(member)) {
             return Set.of();
         }
         return Links.of(graph).to(member).stream()

@@ -13,6 +13,7 @@ import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
@@ -71,7 +72,7 @@ public final class Placements {
     private final CallGraph graph;
     private final Fixpoint<Holder, Placement> holders = new Fixpoint<>(this::ofUses);
     private final Map<Member, Boolean> leaving = new HashMap<>();
-    private final Map<String, List<String>> asyncHeirs = new HashMap<>();
+    private final Map<Member, List<String>> asyncHeirs = new HashMap<>();
 
     private Placements(CallGraph graph) {
         this.graph = graph;
@@ -159,21 +160,32 @@ public final class Placements {
         if (callee.isConstructor() || callee.method().isFinal()) {
             return false;
         }
-        return asyncHeirs.computeIfAbsent(callee.className(), this::asyncHeirs).stream()
+        return asyncHeirs.computeIfAbsent(callee, this::asyncHeirs).stream()
                         .anyMatch(heir -> graph.module().isSubtype(heir, receiver))
                 && !isAsynchronous(callee)
                 && !new FencedJobMethods(graph).isJob(callee);
     }
 
-    private List<String> asyncHeirs(String type) {
-        return graph.withSubtypes(type)
+    /** Returns the asynchronous classes whose objects have a method, and no override of it. */
+    private List<String> asyncHeirs(Member method) {
+        return graph.withSubtypes(method.className())
                 .filter(heir -> graph.applicationTypes(heir)
                         .flatMap(in -> graph.withMetaAnnotations(in, in.type().annotations()))
                         .anyMatch(each -> each.is("Async")))
+                .filter(heir -> !isOnlyBase(heir))
+                .filter(heir -> !method.hasBody()
+                        || graph.selected(heir, graph.module().methods().callee(method))
+                                .contains(method))
                 .toList();
     }
 
-    private boolean isAsynchronous(Member member) {
+    private boolean isOnlyBase(String type) {
+        return graph.module().type(type).filter(Known::isAbstract).isPresent()
+                && graph.subtypes(type).findAny().isPresent();
+    }
+
+    /** Whether the proxy runs a method on another thread. */
+    boolean isAsynchronous(Member member) {
         return annotations(member).anyMatch(each -> isAsynchronous(member, each));
     }
 

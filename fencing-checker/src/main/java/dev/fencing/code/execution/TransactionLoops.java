@@ -99,7 +99,8 @@ public final class TransactionLoops {
         }
         boolean proxied = !Trees.isItself(body.receiver(call));
         return FrameworkCalls.of(graph).inPlace(body, call).stream()
-                .filter(callee -> !jobs.isJob(callee) && !(proxied && declared.isAsynchronous(callee)))
+                .filter(callee ->
+                        !jobs.isJob(callee) && !(proxied && Placements.of(graph).isAsynchronous(callee)))
                 .flatMap(callee -> {
                     Optional<TransactionalAnnotation> transaction =
                             declared.of(callee).filter(any -> proxied);
