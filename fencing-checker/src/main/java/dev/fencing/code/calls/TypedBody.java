@@ -142,8 +142,13 @@ public final class TypedBody {
             return method ->
                     created.stream().anyMatch(each -> module.isSubtype(each.orElseThrow(), method.className()));
         }
+        return fitsTypeArguments(receiver);
+    }
+
+    /** Selects the methods that the type arguments of a receiver do not rule out. */
+    public Predicate<Member> fitsTypeArguments(Expression receiver) {
         // The inferred type of "flag ? print : clear" is only that of its first branch.
-        if (types.alternatives(receiver).count() > 1) {
+        if (type(receiver).arguments().isEmpty() || types.alternatives(receiver).count() > 1) {
             return method -> true;
         }
         return method -> !new ReceiverTypes(graph).hasOtherArguments(type(receiver), method.className());

@@ -36,8 +36,7 @@ public record Receivers(CallGraph graph) {
                 && (isSubtype(own, callee) || isSubtype(callee, own))
                 && !isInHeir(body, link.call(), callee);
         StaticType type = isOwn ? StaticType.of(own) : body.type(objects.get(0));
-        if ((!inCallee.isEmpty() && !mayBe(type, inCallee, callee))
-                || (isCall && !isOwn && new ReceiverTypes(graph).hasOtherArguments(type, callee))) {
+        if (!inCallee.isEmpty() && !mayBe(type, inCallee, callee)) {
             return Optional.empty();
         }
         String needed = inCallee.isEmpty() ? callee : inCallee;

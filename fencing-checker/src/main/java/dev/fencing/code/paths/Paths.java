@@ -11,6 +11,7 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Links.Link;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Placements.Placement;
+import dev.fencing.code.execution.Receivers;
 import dev.fencing.code.execution.SecondCallers;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.Reach.Cover;
@@ -197,10 +198,20 @@ public final class Paths {
             boolean orphan = contexts.of(member).isEmpty()
                     && !entries.isDeclaration(member)
                     && Links.of(graph).above(Stream.of(member)).stream().noneMatch(graph.module()::isCalledElsewhere);
-            return orphan || !reached.get(member).contains(step.reach())
+            return orphan || !reached.get(member).contains(step.reach()) || isOfUncalledClass(step)
                     ? Optional.of(entries.ofUncalled(member))
                     : Optional.empty();
         });
+    }
+
+    /** Whether only the objects of one subclass make a write, and each caller has an object of another class. */
+    private boolean isOfUncalledClass(PathStep step) {
+        String receiver = step.reach().receiver();
+        return !receiver.isEmpty()
+                && !graph.module().isCalledElsewhere(step.member())
+                && Links.of(graph).to(step.member()).stream()
+                        .allMatch(link ->
+                                new Receivers(graph).narrow(link, receiver).isEmpty());
     }
 
     /** Returns the writes below a step, nearest first. */
