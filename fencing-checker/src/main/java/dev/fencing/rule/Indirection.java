@@ -47,7 +47,7 @@ public record Indirection(Role role, Set<String> links, String explanation, List
          * the jobs that run the faulty code.
          */
         FORMER_WRITES,
-        /** The same for a fault that it reported at any one of the set-ups. */
+        /** The same for a fault that an earlier release reported at any one of the set-ups. */
         FORMER_PLACE,
         /** An epoch that is put into an object of another module, of which javac cannot see whether it is presented. */
         UNSEEN_USE

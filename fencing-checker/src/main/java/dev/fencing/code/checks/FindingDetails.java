@@ -12,6 +12,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.result.Results;
 import java.util.Optional;
@@ -43,7 +44,8 @@ public record FindingDetails(
 
     /** Adds what an earlier release reported in the place of a finding, for the baseline. */
     private Finding withFormer(Finding finding, SourceFile file) {
-        if (program.declarations().claims().isEmpty()) {
+        if (program.declarations().claims().isEmpty()
+                && finding.indirection().filter(Indirection::isFormer).isEmpty()) {
             return finding;
         }
         return files.codeAt(finding, file)

@@ -25,12 +25,19 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes what release 0.9.0 reported in the place of a finding, so that its baselines still accept the write. */
+/**
+ * Describes what an earlier release reported in the place of a finding, so that its baselines still accept the write.
+ */
 public record FormerPlaces(ProgramIndex module) {
 
     /** Returns a report about the code at a range, which names no table. */
     CallPaths.Write ofCode(Rule rule, Member member, Span at) {
         return of(rule, member, at, "", Optional.empty(), CodeSummaries.name(member));
+    }
+
+    /** The same for a report that names a table. */
+    public CallPaths.Write ofCode(Rule rule, Member member, Span at, String table) {
+        return of(rule, member, at, table, Optional.empty(), CodeSummaries.name(member));
     }
 
     /** Returns a report about a statement. That of a constant was made at its declaration, so it names no member. */

@@ -5,6 +5,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
+import dev.fencing.code.checks.former.FormerPlaces;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.EntityChanges.Site;
@@ -21,6 +22,7 @@ import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.mapping.VersionedEntities;
 import dev.fencing.code.models.orm.PersistenceContextCalls;
 import dev.fencing.code.paths.Paths;
@@ -28,9 +30,11 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayList;
@@ -56,6 +60,7 @@ final class LostUpdateCheck {
     private final NonJobUpdates writers;
     private final Paths paths;
     private final MethodWrites writes;
+    private final WritingCode effects;
     private final EntityChanges throughWriters;
     private final Map<FencedTable, List<Member>> requests = new HashMap<>();
     private @Nullable Set<Member> aboveWriters;
@@ -63,6 +68,7 @@ final class LostUpdateCheck {
     LostUpdateCheck(OrmAnalysis orm, Paths paths, MethodWrites writes) {
         this.paths = paths;
         this.writes = writes;
+        this.effects = new WritingCode(orm, writes);
         this.orm = orm;
         this.throughWriters = orm.changes().throughWriters();
         this.module = orm.graph().module();
@@ -82,12 +88,33 @@ final class LostUpdateCheck {
                     if (!reported.contains(table) && isExposed(member, site, entity)) {
                         undoneWriter(member, site, entity, table).ifPresent(writer -> {
                             reported.add(table);
-                            report(member, site, entity, table, writer, findings);
+                            findings.add(
+                                    findings.allowances(member),
+                                    problem(site, entity, table, writer)
+                                            .formerly(otherChanges(member, sites, site, table))
+                                            .in(member.in().file()));
                         });
                     }
                 }
             }
         }
+    }
+
+    /**
+     * Which change comes first depends on what a release knows of {@code @DynamicUpdate}. So the baseline's entry for
+     * any other one accepts the finding too.
+     */
+    private Stream<CallPaths.Write> otherChanges(Member member, List<Site> sites, Site reported, FencedTable table) {
+        return sites.stream()
+                .filter(each -> !each.at().span().equals(reported.at().span()))
+                .filter(each -> orm.changed(member, each).getOrDefault(table, List.of()).stream()
+                        .anyMatch(FencedEntities::updatesDynamically))
+                .map(each -> new FormerPlaces(module)
+                        .ofCode(
+                                Rule.UnlockedRead,
+                                member,
+                                each.at().span(),
+                                table.name().toString()));
     }
 
     /** A non-job writer answers for its change of a parameter, but only the caller knows how that entity was read. */
@@ -113,7 +140,7 @@ final class LostUpdateCheck {
     private Optional<Member> undoneWriter(Member member, Site site, Entity entity, FencedTable table) {
         List<Member> handlers = requests(table);
         Optional<Member> any = writers.among(handlers).or(() -> writers.of(entity, table));
-        ColumnConflicts conflicts = new ColumnConflicts(orm, writes, entity, table);
+        ColumnConflicts conflicts = new ColumnConflicts(orm, writes, effects, entity, table);
         return any.isPresent() && conflicts.writesOnlyChanges()
                 ? conflicts.writer(site.origin().change(), jobsAt(member, site).toList(), handlers)
                 : any;
@@ -236,19 +263,17 @@ final class LostUpdateCheck {
                         .isPresent();
     }
 
-    private void report(
-            Member member, Site site, Entity entity, FencedTable table, Member writer, FileFindings findings) {
+    private Problem problem(Site site, Entity entity, FencedTable table, Member writer) {
         String name = entity.in().type().name();
-        findings.add(
-                member,
+        return new Problem(
                 Rule.UnlockedRead,
                 site.at().span(),
-                table.name(),
+                Optional.of(table.name().toString()),
                 "A job changes this " + name + " without a lock or a version, so it undoes what the "
                         + (requests(table).contains(writer) ? "request handler " : "@NonJobWriter ")
                         + PathMessages.name(writer) + " commits between the job's read and its write.",
-                "Load " + name + " with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
+                Optional.of("Load " + name + " with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
                         + " and in the writer. Put that lock on a new finder. It fails outside a transaction, so make"
-                        + " both methods @Transactional if they are in none.");
+                        + " both methods @Transactional if they are in none."));
     }
 }

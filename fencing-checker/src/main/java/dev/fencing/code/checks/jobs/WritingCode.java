@@ -1,0 +1,133 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.file.MethodWrites;
+import dev.fencing.code.entity.Change;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.entity.SavingCalls;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Roles;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.models.orm.PersistenceContextCalls;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.Callee;
+import dev.fencing.table.TableName;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member itself writes, whichever entity is asked for. Services call each other, so the same members are below
+ * the jobs and writers of most entities, and each is read only once.
+ */
+final class WritingCode {
+
+    /**
+     * The writes of one member.
+     *
+     * @param writesUnknown whether it deletes an entity, or has a statement that cannot be read
+     * @param detaches whether it clears the persistence context
+     */
+    record Writes(
+            Member member,
+            List<Change> changes,
+            List<Expression.Call> saves,
+            List<MethodWrites.Found> statements,
+            boolean writesUnknown,
+            boolean detaches) {}
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final MethodWrites writes;
+    private final Map<Member, Writes> byMember = new HashMap<>();
+    private @Nullable Map<String, List<Member>> writersByTable;
+
+    WritingCode(OrmAnalysis orm, MethodWrites writes) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.writes = writes;
+    }
+
+    /** Returns the writes of some members and of all that they reach. */
+    List<Writes> below(List<Member> members) {
+        return Links.of(graph).below(members).stream().map(this::of).toList();
+    }
+
+    /** Returns the members whose {@code @NonJobWriter} lists a table. */
+    List<Member> nonJobWriters(TableName table) {
+        if (writersByTable == null) {
+            Map<String, List<Member>> found = new HashMap<>();
+            for (Member member : graph.inFilesWith("NonJobWriter").toList()) {
+                for (TableName listed :
+                        new Roles(graph.module()).nonJobTables(member).keySet()) {
+                    found.computeIfAbsent(listed.name(), key -> new ArrayList<>())
+                            .add(member);
+                }
+            }
+            writersByTable = found;
+        }
+        return writersByTable.getOrDefault(table.name(), List.of());
+    }
+
+    private Writes of(Member member) {
+        return byMember.computeIfAbsent(
+                member,
+                key -> Budget.separately(() -> read(graph.body(member)))
+                        .orElseGet(() -> new Writes(member, List.of(), List.of(), List.of(), true, true)));
+    }
+
+    private Writes read(TypedBody body) {
+        Member member = body.member();
+        List<Change> changes = orm.changes().in(member).stream()
+                .filter(site -> site.origin().source() != Change.Source.SAVED
+                        && !orm.changes().isLeftToCallers(member, site))
+                .map(site -> site.origin().change())
+                .toList();
+        List<Expression.Call> saves = new ArrayList<>();
+        List<MethodWrites.Found> statements = new ArrayList<>();
+        boolean writesUnknown = false;
+        for (Expression.Call call : body.syntax().calls()) {
+            if (SavingCalls.saves(body, call)) {
+                saves.add(call);
+                // A save writes only what has changed, but a delete concerns all columns.
+                writesUnknown |= ManagedEntities.deletes(call.name());
+            } else if (isStatement(body, call)) {
+                Optional<List<MethodWrites.Found>> sent = sentBy(body, call);
+                sent.ifPresent(statements::addAll);
+                writesUnknown |= sent.isEmpty();
+            }
+        }
+        boolean detaches =
+                body.syntax().calls().stream().anyMatch(call -> PersistenceContextCalls.isClearedBy(body, call));
+        return new Writes(member, changes, saves, statements, writesUnknown, detaches);
+    }
+
+    private static boolean isStatement(TypedBody body, Expression.Call call) {
+        return body.targets(call).isEmpty()
+                ? body.operations(call).stream().anyMatch(Operation::isSink)
+                : body.targetsWithBody(call).isEmpty();
+    }
+
+    /** Returns the writing statements of a call, or nothing if they are not known. */
+    private Optional<List<MethodWrites.Found>> sentBy(TypedBody body, Expression.Call call) {
+        List<Member> targets = body.targets(call);
+        Callee sender = graph.module().methods().callee(targets.isEmpty() ? body.member() : targets.get(0));
+        if (writes.uses(sender)
+                .anyMatch(
+                        use -> use.isRun() && Expansion.of(use.text()).stream().anyMatch(Alternative::isUnknown))) {
+            return Optional.empty();
+        }
+        List<MethodWrites.Found> found = writes.in(sender).toList();
+        return found.isEmpty() && !QueryResults.isQuery(call.name()) ? Optional.empty() : Optional.of(found);
+    }
+}
