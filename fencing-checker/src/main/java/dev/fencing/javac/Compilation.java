@@ -28,6 +28,7 @@ import dev.fencing.code.commit.program.SkippedSources;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.models.generated.GeneratedRepositories;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
@@ -51,8 +52,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.lang.model.element.ModuleElement;
@@ -75,6 +74,7 @@ final class Compilation {
     private final SourcePositions positions;
     private final Symbols symbols;
     private final LeftToPlugin left;
+    private final UnknownDialect unknownDialect;
     private final FenceChoice fences = new FenceChoice();
     private final Set<CompilationUnitTree> units = Collections.newSetFromMap(new IdentityHashMap<>());
     private final IdentityHashMap<CompilationUnitTree, List<Finding>> findings = new IdentityHashMap<>();
@@ -90,14 +90,12 @@ final class Compilation {
     /** Empty if all files of the module are compiled. */
     private Optional<SkippedSources> skipped = Optional.empty();
 
-    /** Selects the errors of a file that the unknown database may refute. */
-    private BiFunction<List<Finding>, SourceFile, Set<Finding>> dependOnDialect = (found, file) -> Set.of();
-
     private Compilation(Context context) {
         this.context = context;
         this.positions = JavacTrees.instance(context).getSourcePositions();
         this.symbols = new Symbols(context);
         this.left = LeftToPlugin.in(context);
+        this.unknownDialect = new UnknownDialect(left);
     }
 
     static Compilation of(VisitorState state) {
@@ -168,10 +166,8 @@ final class Compilation {
                     }
                     List<Finding> found = others.map(each -> left.remaining(result, file, each))
                             .orElseGet(result::findings);
-                    return left.withoutDialect(
-                            skipped.map(each -> left.remaining(found, file, each))
-                                    .orElse(found),
-                            dependOnDialect.apply(result.findings(), file));
+                    return unknownDialect.remaining(skipped.map(each -> left.remaining(found, file, each))
+                            .orElse(found));
                 })
                 .orElse(List.of());
     }
@@ -213,29 +209,24 @@ final class Compilation {
                 paths::classesBelow);
         List<CompilerNaming.SettingsFile> settings = CompilerNaming.settings(paths);
         Naming naming = CompilerNaming.of(outside, settings);
-        boolean isOpenInViewOff = CompilerOpenInView.isOff(settings);
-        Optional<List<String>> primaryPools = CompilerDynamicPools.primary(settings);
         List<SourceFile> withEnums =
                 Stream.concat(sorted.stream(), retained.enums().stream()).toList();
-        Function<SqlParser, Module> modules = parser -> {
-            Module made = ConfiguredModule.of(withEnums, outside, List.of(), parser);
-            MappedTables.configure(ConfiguredModule.index(made), naming.prefixes(), table -> false);
-            if (isOpenInViewOff) {
-                ConfiguredModule.disableOpenInView(ConfiguredModule.index(made), file -> true);
-            }
-            primaryPools.ifPresent(
-                    names -> ConfiguredModule.configureDynamicPools(ConfiguredModule.index(made), names));
-            return made;
-        };
-        UnknownDialect unknown = new UnknownDialect();
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
-        Module module = modules.apply(
-                CompilerOptions.sqlParser(flags, paths.dependencies()).orElseGet(() -> new SqlParser(unknown::read)));
+        SqlParser parser = CompilerOptions.sqlParser(flags, paths.dependencies())
+                .orElseGet(() -> new SqlParser(unknownDialect::read));
+        Module module = ConfiguredModule.of(withEnums, outside, List.of(), parser);
         ProgramIndex program = ConfiguredModule.index(module);
+        MappedTables.configure(program, naming.prefixes(), table -> false);
+        if (CompilerOpenInView.isOff(settings)) {
+            ConfiguredModule.disableOpenInView(program, file -> true);
+        }
+        CompilerDynamicPools.primary(settings)
+                .ifPresent(names -> ConfiguredModule.configureDynamicPools(program, names));
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
                 .and(CompilerOptions.declared(flags));
         Declarations all = naming.apply(dependencies.tables().and(own), List.of());
+        unknownDialect.declare(all, Entities.of(program));
         Supplier<CompilerBaseline> baselines = () -> CompilerBaseline.load(
                 flags.get(CompilerOptions.BASELINE),
                 flags.get(CompilerOptions.ROOT),
@@ -252,10 +243,7 @@ final class Compilation {
                             .mandatoryNote(
                                     null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
         }
-        LocalDate today = LocalDate.now(ZoneId.systemDefault());
-        JavaChecker made = new JavaChecker(module, all, today, false);
-        dependOnDialect = (found, file) -> unknown.refutable(
-                found, file, all, parser -> new JavaChecker(modules.apply(parser), all, today, false));
+        JavaChecker made = new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
         if (!all.claims().isEmpty()) {
             // Matching uses up the entries of a baseline, so looking ahead needs a second one.
             CompilerBaseline ahead = baselines.get();

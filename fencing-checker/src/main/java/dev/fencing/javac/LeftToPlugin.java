@@ -22,6 +22,7 @@ import java.util.Set;
 final class LeftToPlugin implements TaskListener {
 
     private final Log log;
+    private final Set<String> ambiguous = new HashSet<>();
     private int count;
     private String needed = "another module or a mapper file";
 
@@ -75,14 +76,12 @@ final class LeftToPlugin implements TaskListener {
         return remaining;
     }
 
-    /** Removes and counts the findings that depend on the database. */
-    List<Finding> withoutDialect(List<Finding> findings, Set<Finding> left) {
-        List<Finding> remaining = new ArrayList<>(findings);
-        if (remaining.removeAll(left)) {
+    /** Counts a string whose verdict depends on the database, once however often it is read. */
+    void addWithoutDialect(String sql) {
+        if (ambiguous.add(sql)) {
             needed = "the dialect of your database";
+            add(1);
         }
-        add(findings.size() - remaining.size());
-        return remaining;
     }
 
     void add(int writes) {

@@ -1,86 +1,135 @@
 package dev.fencing.javac;
 
-import dev.fencing.code.JavaChecker;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.CodeSummary;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Notation;
 import dev.fencing.rule.Severity;
-import dev.fencing.rule.classify.SqlShapes;
 import dev.fencing.rule.parse.DialectChooser;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.script.Fit;
 import dev.fencing.sql.script.Statements;
 import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.write.Write;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 
 /**
- * Decides which errors javac leaves to the plugin because it does not know the database. It sees neither a driver in
- * runtime scope nor the plugin's option. So an error stands only if the code is wrong with each possible driver.
+ * Chooses how javac reads SQL if it does not know the database, because it sees neither a driver in runtime scope nor
+ * the plugin's option. If databases disagree on a string, its SQL alone is checked for each, and the Java analysis gets
+ * the reading with the fewest errors. So a statement that is wrong on all of them stays an error.
  */
 final class UnknownDialect {
 
-    private final DialectChooser chooser = new DialectChooser("auto", List.of());
-    private final Map<Dialect, JavaChecker> checkers = new HashMap<>();
+    private static final DialectChooser WITHOUT_DRIVER = new DialectChooser("auto", List.of());
 
-    /** The strings on which databases disagree, in lower case. */
-    private final Set<String> ambiguous = new HashSet<>();
+    /** PostgreSQL's operator, as in {@code flags # 4 = 0}, which MySQL takes for a comment. */
+    private static final Pattern XOR = Pattern.compile("[\\w)] ?# ?[\\w?:.]++ ?[<>=!)]");
 
-    /** Returns the reading of a string for the main analysis. */
+    /** A parsed write comes first, because it may need no predicate, as in a {@code @NonJobWriter}. */
+    private static final Comparator<Candidate> BY_ERRORS =
+            Comparator.comparingLong(Candidate::unparsable).thenComparingLong(Candidate::errors);
+
+    private record Candidate(Reading reading, ParsedSql sql, long unparsable, long errors, Fit fit) {}
+
+    private final LeftToPlugin left;
+    private final Map<String, Reading> chosen = new HashMap<>();
+
+    /** The SQL by the hash of each statement whose parameters are numbered differently by equally good readings. */
+    private final Map<String, String> unknownParameters = new HashMap<>();
+
+    private Declarations tables = Declarations.none();
+
+    /** The names of the declared tables and of their entities, in lower case. */
+    private final Set<String> names = new HashSet<>();
+
+    UnknownDialect(LeftToPlugin left) {
+        this.left = left;
+    }
+
+    /** Sets the tables, which are known only after the module has been created with this reader. */
+    void declare(Declarations all, Entities entities) {
+        tables = all;
+        all.names().forEach(table -> names.add(table.name()));
+        entities.all().stream()
+                .filter(entity -> entity.tables().stream().anyMatch(table -> names.contains(table.name())))
+                .forEach(entity -> names.add(entity.name().toLowerCase(Locale.ROOT)));
+    }
+
     Reading read(SqlText text) {
-        Reading reading = chooser.of(text);
-        if (SqlShapes.hasClause(text.text())
-                && !Statements.read(text, reading).ambiguous().isEmpty()) {
-            ambiguous.add(text.text().toLowerCase(Locale.ROOT));
+        Reading usual = WITHOUT_DRIVER.of(text);
+        String lowerCase = text.text().toLowerCase(Locale.ROOT);
+        if (names.stream().noneMatch(lowerCase::contains)
+                || Statements.read(text, usual).ambiguous().isEmpty()) {
+            return usual;
         }
-        return reading;
+        return chosen.computeIfAbsent(text.text(), key -> choose(text, usual));
     }
 
-    /** Returns the errors of a file that some driver would remove. */
-    Set<Finding> refutable(
-            List<Finding> findings, SourceFile file, Declarations tables, Function<SqlParser, JavaChecker> newChecker) {
-        List<Finding> errors = errors(findings);
-        Set<Finding> refutable = new HashSet<>();
-        // The further analyses can change something only if an ambiguous string names a declared table.
-        if (errors.isEmpty() || tables.names().stream().noneMatch(this::isInAmbiguousString)) {
-            return refutable;
+    /** Returns the findings that do not depend on whether a {@code ?} is a parameter or part of a comment. */
+    List<Finding> remaining(List<Finding> findings) {
+        List<Finding> remaining = new ArrayList<>();
+        for (Finding finding : findings) {
+            finding.statement()
+                    .map(statement -> unknownParameters.get(statement.hash()))
+                    .ifPresentOrElse(left::addWithoutDialect, () -> remaining.add(finding));
         }
-        Set<Integer> places = errors.stream().map(Finding::start).collect(Collectors.toSet());
+        return remaining;
+    }
+
+    private Reading choose(SqlText text, Reading usual) {
+        // The first of several equally good readings wins, so the usual one is replaced only for a reason.
+        List<Candidate> all = new ArrayList<>(List.of(check(text, usual)));
         for (Dialect database : DialectChooser.POSSIBLE) {
-            JavaChecker checker = checkers.computeIfAbsent(
-                    database, key -> newChecker.apply(SqlParser.forDialect("auto", List.of(key.id()))));
-            List<Finding> removed = new ArrayList<>(errors);
-            for (Finding other : errors(checker.check(file).findings())) {
-                // The fault of a write may be shown elsewhere in its method, such as at a bound value.
-                boolean hasMoved = !places.contains(other.start());
-                removed.removeIf(each -> hasMoved ? member(each).equals(member(other)) : each.start() == other.start());
+            // A driver does not decide if the text has the syntax of another database.
+            Reading byDriver = new DialectChooser("auto", List.of(database.id())).of(text);
+            if (byDriver.basis() == Reading.Basis.DRIVER) {
+                all.add(check(text, new DialectChooser(database.id(), List.of()).of(text)));
             }
-            refutable.addAll(removed);
         }
-        return refutable;
+        Candidate best = Collections.min(all, BY_ERRORS.thenComparing(Candidate::fit));
+        if (!best.reading().equals(usual) || all.stream().anyMatch(other -> BY_ERRORS.compare(best, other) < 0)) {
+            left.addWithoutDialect(text.text());
+        }
+        Placeholders parameters = Placeholders.in(best.sql());
+        if (best.errors() == 0
+                && all.stream()
+                        .filter(other -> other.errors() == 0)
+                        .anyMatch(other -> !Placeholders.in(other.sql()).equals(parameters))) {
+            Statements.split(text, best.reading())
+                    .forEach(each -> unknownParameters.put(
+                            best.sql().storedDigest(each.tokens()).hash(), text.text()));
+        }
+        return best.reading();
     }
 
-    private boolean isInAmbiguousString(TableName table) {
-        return ambiguous.stream().anyMatch(text -> text.contains(table.name()));
-    }
-
-    private static List<Finding> errors(List<Finding> findings) {
-        return findings.stream()
-                .filter(each -> each.rule().defaultSeverity() == Severity.ERROR)
-                .toList();
-    }
-
-    private static String member(Finding finding) {
-        return finding.code().map(CodeSummary::member).orElse("");
+    private Candidate check(SqlText text, Reading reading) {
+        SqlSource source = new SqlSource("", text, reading);
+        ParsedSql sql = new SqlParser(any -> reading).parse(text);
+        long unparsable =
+                sql.writes().stream().filter(Write.Unreadable.class::isInstance).count();
+        // A mapper statement without its method is judged by its SQL alone.
+        long errors = new FenceChecker(tables)
+                .mapper(source, Optional.empty(), Notation.SQL).findings().stream()
+                        .filter(each -> each.rule().defaultSeverity() == Severity.ERROR)
+                        .count();
+        Fit fit = Statements.read(text, reading).fit();
+        boolean isOperator = fit == Fit.DOUBTFUL && XOR.matcher(text.chars()).find();
+        return new Candidate(reading, sql, unparsable, errors, isOperator ? Fit.GOOD : fit);
     }
 }
