@@ -27,6 +27,7 @@ import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.commit.program.SkippedSources;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
+import dev.fencing.code.library.DataSources;
 import dev.fencing.code.models.generated.GeneratedRepositories;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -89,6 +90,9 @@ final class Compilation {
 
     /** Empty if all files of the module are compiled. */
     private Optional<SkippedSources> skipped = Optional.empty();
+
+    /** Whether only the plugin can read which pool of dynamic-datasource is the primary one. */
+    private boolean hasUnreadPools;
 
     private Compilation(Context context) {
         this.context = context;
@@ -166,8 +170,9 @@ final class Compilation {
                     }
                     List<Finding> found = others.map(each -> left.remaining(result, file, each))
                             .orElseGet(result::findings);
-                    return unknownDialect.remaining(skipped.map(each -> left.remaining(found, file, each))
+                    List<Finding> own = unknownDialect.remaining(skipped.map(each -> left.remaining(found, file, each))
                             .orElse(found));
+                    return hasUnreadPools ? left.withoutPools(own) : own;
                 })
                 .orElse(List.of());
     }
@@ -220,8 +225,6 @@ final class Compilation {
         if (CompilerOpenInView.isOff(settings)) {
             ConfiguredModule.disableOpenInView(program, file -> true);
         }
-        CompilerDynamicPools.primary(settings)
-                .ifPresent(names -> ConfiguredModule.configureDynamicPools(program, names));
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
                 .and(CompilerOptions.declared(flags));
@@ -258,6 +261,12 @@ final class Compilation {
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
             others = Optional.of(ConfiguredModule.otherModules(made));
         }
+        // The plugin also reads the settings of the other modules.
+        Optional<String> primary = others.isEmpty() ? CompilerDynamicPools.primary(settings) : Optional.empty();
+        primary.ifPresent(name -> ConfiguredModule.configureDynamicPools(program, List.of(name)));
+        hasUnreadPools = primary.isEmpty()
+                && outside.exists(DataSources.DYNAMIC_ANNOTATION)
+                && settings.stream().anyMatch(file -> file.text().contains("dynamic"));
         if (retained.hasSkippedSources()) {
             skipped = Optional.of(ConfiguredModule.otherModules(made).skipping(retained));
         }

@@ -1,31 +1,35 @@
 package dev.fencing.javac;
 
 import dev.fencing.javac.CompilerNaming.SettingsFile;
+import java.io.IOException;
+import java.io.StringReader;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Properties;
 
-/** Reads {@code spring.datasource.dynamic.primary} from the resources beside the compiler's output. */
+/** Reads the primary pool of dynamic-datasource. javac has no YAML parser, so only a properties file can settle it. */
 final class CompilerDynamicPools {
-
-    private static final Pattern ANY_SETTING = Pattern.compile(
-            "(?m)^[ \\t]*+(?:spring\\.)?(?:datasource\\.)?dynamic(?:\\.primary|\\.datasource|:[ \\t]*+(?:#.*)?$)");
-    private static final Pattern PRIMARY = Pattern.compile(
-            "(?m)^[ \\t]*+(?:spring\\.)?(?:datasource\\.)?(?:dynamic\\.)?primary[ \\t]*+[:=][ \\t\"']*+(?:\\$\\{[\\w.-]++:)?([\\w.$-]++)");
 
     private CompilerDynamicPools() {}
 
-    /** Returns the names of the primary pool, or nothing if the library dynamic-datasource has no settings at all. */
-    static Optional<List<String>> primary(List<SettingsFile> settings) {
-        List<String> texts = settings.stream()
-                .map(SettingsFile::text)
-                .filter(ANY_SETTING.asPredicate())
-                .toList();
-        return texts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(texts.stream()
-                        .flatMap(text -> PRIMARY.matcher(text).results())
-                        .map(found -> found.group(1))
-                        .toList());
+    /** Returns the name of the primary pool, unless an import, a profile or a placeholder may change it. */
+    static Optional<String> primary(List<SettingsFile> settings) throws IOException {
+        Properties common = new Properties();
+        for (SettingsFile file : settings) {
+            String text = file.text();
+            if (text.contains("import")) {
+                return Optional.empty();
+            } else if (text.contains("primary")) {
+                boolean isOnlyCommonFile = file.name().equals("application.properties") && common.isEmpty();
+                // Each document may belong to a profile.
+                if (!isOnlyCommonFile || text.contains("---")) {
+                    return Optional.empty();
+                }
+                // A malformed Unicode escape must not fail the compilation, and a plain name has none.
+                common.load(new StringReader(text.replace("\\u", "?")));
+            }
+        }
+        return Optional.ofNullable(common.getProperty("spring.datasource.dynamic.primary"))
+                .filter(name -> name.matches("[\\w.-]+"));
     }
 }

@@ -12,6 +12,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -73,6 +74,16 @@ final class LeftToPlugin implements TaskListener {
             needed = "a file that is not in this compilation";
         }
         add(left.size());
+        return remaining;
+    }
+
+    /** Removes and counts the warnings that the name of the primary pool may refute. */
+    List<Finding> withoutPools(List<Finding> findings) {
+        List<Finding> remaining = new ArrayList<>(findings);
+        if (remaining.removeIf(each -> each.rule() == Rule.UnverifiableDatabase)) {
+            needed = "the settings of dynamic-datasource";
+        }
+        add(findings.size() - remaining.size());
         return remaining;
     }
 
