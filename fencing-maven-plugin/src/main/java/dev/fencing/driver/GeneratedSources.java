@@ -11,6 +11,7 @@ import dev.fencing.report.Printable;
 import dev.fencing.report.Report;
 import dev.fencing.rule.Severity;
 import dev.fencing.source.JavaFile;
+import dev.fencing.source.Metamodels;
 import dev.fencing.table.DeclarationException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,7 +82,8 @@ public record GeneratedSources(ModuleConfig module, Map<String, Path> files, Lis
             List<GeneratedSources> all, Supplier<List<ModuleConfig>> build, Consumer<String> progress) {
         Map<String, GeneratedSources> byModule = new LinkedHashMap<>();
         all.stream().filter(each -> !each.files.isEmpty()).forEach(each -> byModule.put(each.module.name(), each));
-        if (byModule.isEmpty()) {
+        // Beside other generated code, in any module, metamodels stay in the analysis, because that code may use them.
+        if (byModule.values().stream().allMatch(GeneratedSources::hasOnlyMetamodels)) {
             return Optional.empty();
         }
         List<String> problems = new ArrayList<>();
@@ -111,6 +113,16 @@ public record GeneratedSources(ModuleConfig module, Map<String, Path> files, Lis
                         + "Correct the code or its generator, or name these files in " + frontEnd.name(Option.EXCLUDES)
                         + ". The javac checks show the fixes, and fail the build: see "
                         + frontEnd.explainCommand("javac"));
+    }
+
+    private boolean hasOnlyMetamodels() {
+        CheckConfig config = module.config();
+        InputLedger ledger = new InputLedger(config.root(), StandardCharsets.UTF_8, config.project());
+        List<JavaFile> loaded = files.values().stream()
+                .flatMap(file -> ledger.load(file).stream())
+                .map(each -> new JavaFile(each.path(), each.text()))
+                .toList();
+        return loaded.size() == files.size() && Metamodels.areAll(loaded);
     }
 
     /** Returns the module with these files. Its other sources are read, but need not be judged again. */
