@@ -115,7 +115,7 @@ public record SecondCallers(CallGraph graph) {
     private boolean isNamedInAnnotation(Member member) {
         ProgramIndex module = graph.module();
         String name = member.method().name();
-        return graph.inFilesWith('"' + name + '"')
+        return module.shared(MethodNamers.class, "", this::methodNamers).members().stream()
                 .filter(each -> module.areRelated(each.className(), member.className())
                         || module.areRelated(module.resultOf(each), member.className()))
                 .flatMap(each -> each.method().annotations().stream())
@@ -123,5 +123,16 @@ public record SecondCallers(CallGraph graph) {
                 .anyMatch(element -> element.getKey().endsWith("Method")
                         && element.getValue() instanceof Expression.Text text
                         && text.text().text().equals(name));
+    }
+
+    /** The few members whose annotations may name a method. A search of all files for each name is quadratic. */
+    private record MethodNamers(List<Member> members) {}
+
+    private MethodNamers methodNamers() {
+        return new MethodNamers(graph.inFilesWith("Method")
+                .filter(each -> each.method().annotations().stream()
+                        .flatMap(annotation -> annotation.values().keySet().stream())
+                        .anyMatch(element -> element.endsWith("Method")))
+                .toList());
     }
 }
