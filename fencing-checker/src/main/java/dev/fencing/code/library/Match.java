@@ -25,7 +25,7 @@ public enum Match {
     }
 
     /** Returns the answer if it is not known which of two applies. */
-    Match either(Match other) {
+    public Match either(Match other) {
         return this == other ? this : MAYBE;
     }
 }

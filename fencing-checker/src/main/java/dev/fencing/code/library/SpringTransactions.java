@@ -38,6 +38,12 @@ public final class SpringTransactions {
     private static final Pattern INTERCEPTS = Pattern.compile(
             "Cacheable|Caching|CacheResult|Retry(able)?|CircuitBreaker|Fallback|RateLimiter|Bulkhead|TimeLimiter");
 
+    private static final NamePattern DESCRIBES_BEAN = new NamePattern(
+            "io\\.micrometer\\.core\\.instrument\\.(MeterRegistry|\\w*Gauge|Function(Counter|Timer))|org\\.slf4j\\..*"
+                    + "|org\\.apache\\.commons\\.lang3?\\.builder\\..*|com\\.google\\.common\\.base\\.MoreObjects"
+                    + "|org\\.springframework\\.(context\\.ApplicationEvent|util\\.(Class|Object)Utils|beans\\.BeanUtils"
+                    + "|aop\\.support\\.AopUtils|beans\\.factory\\.config\\.AutowireCapableBeanFactory)");
+
     private SpringTransactions() {}
 
     /** Whether an annotation, given by its simple name, may skip a method, repeat it or swallow its exception. */
@@ -76,6 +82,11 @@ public final class SpringTransactions {
 
     public static boolean isManager(String type) {
         return type.endsWith("TransactionManager");
+    }
+
+    /** Whether one transaction of a manager may include several pools. */
+    public static boolean spansPools(String type) {
+        return type.endsWith("ChainedTransactionManager") || type.endsWith("JtaTransactionManager");
     }
 
     /** Whether a manager's transactions cover JDBC on its pool and, if there are entities, JPA too. */
@@ -155,12 +166,9 @@ public final class SpringTransactions {
                 && !elements.contains("proxyBeanMethods");
     }
 
-    /** Whether a type takes a bean only to log or measure it, or as the source of an event. */
+    /** Whether a type takes a bean only to print, measure, inspect or fill it, or as the source of an event. */
     public static boolean onlyDescribesBean(String type) {
-        return type.equals("io.micrometer.core.instrument.MeterRegistry")
-                || type.equals("io.micrometer.core.instrument.Gauge")
-                || type.startsWith("org.slf4j.")
-                || type.equals("org.springframework.context.ApplicationEvent");
+        return DESCRIBES_BEAN.matches(type);
     }
 
     /** Whether Spring calls a synchronization's method of this name when the transaction has ended. */

@@ -95,7 +95,15 @@ public final class SessionFactories {
         boolean isOfDefault = all.stream().anyMatch(each -> each.isOnOtherPool() == Match.NEVER)
                 || defaults(beans(JPA).toList())
                         .allMatch(bean -> judge(bean).isOnOtherPool() == Match.NEVER && mayManage(bean, entity));
-        return isOfDefault && !new TransactionManagers(graph, beans).mayUseOther(member) ? List.of() : all;
+        return switch (isOfDefault ? new TransactionManagers(graph, beans).isOtherUsed(member) : Match.ALWAYS) {
+            case ALWAYS -> all;
+            case MAYBE ->
+                all.stream()
+                        .filter(each -> each.isOnOtherPool() != Match.NEVER)
+                        .map(each -> new Factory(each.in(), each.at(), each.name(), Match.MAYBE))
+                        .toList();
+            case NEVER -> List.of();
+        };
     }
 
     /** Returns the factories that a type may have; none if that is Boot's, or if it needs none. */

@@ -198,3 +198,29 @@ class OverriddenService {
     @FencedJob("a") @Transactional
     public void regrade() { for (Overridden each : rows.findAll()) each.visits++; }
 }
+
+// expect: none
+@Entity @DynamicUpdate @FencedTable(value = "two_associations", fence = Fence.TRANSACTION)
+class TwoAssociations extends Row { @ManyToOne Tier tier; @ManyToOne Tier sponsor; }
+interface TwoAssociationsRows extends JpaRepository<TwoAssociations, Long> {}
+class TwoAssociationsService {
+    TwoAssociationsRows rows;
+    JdbcTemplate jdbc;
+    @NonJobWriter(tables = "two_associations", reason = "staff") @Transactional
+    public void edit(long id) { jdbc.update("UPDATE two_associations SET sponsor_id = 1 WHERE id = ?", id); }
+    @FencedJob("a") @Transactional
+    public void regrade() { for (TwoAssociations each : rows.findAll()) each.tier = null; }
+}
+
+// expect: none
+@Entity @DynamicUpdate @FencedTable(value = "beside_read_only", fence = Fence.TRANSACTION)
+class BesideReadOnly extends Row { @ManyToOne @JoinColumn(name = "tier_id", insertable = false, updatable = false) Tier tier; Long tierId; }
+interface BesideReadOnlyRows extends JpaRepository<BesideReadOnly, Long> {}
+class BesideReadOnlyService {
+    BesideReadOnlyRows rows;
+    JdbcTemplate jdbc;
+    @NonJobWriter(tables = "beside_read_only", reason = "staff") @Transactional
+    public void edit(long id) { jdbc.update("UPDATE beside_read_only SET tier_id = 1 WHERE id = ?", id); }
+    @FencedJob("a") @Transactional
+    public void regrade() { for (BesideReadOnly each : rows.findAll()) each.visits++; }
+}

@@ -20,6 +20,7 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.write.Write;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -106,23 +107,45 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
         if (hasName(changed, name)) {
             return true;
         }
-        List<Attribute> others = orm.entities().attributes(entity).stream()
-                .filter(each -> hasName(each, name))
-                .toList();
+        List<Attribute> all = orm.entities().attributes(entity);
+        List<Attribute> others =
+                all.stream().filter(each -> hasName(each, name)).toList();
         if (others.isEmpty()) {
             // The default column of an association depends on the key of its target, and on the naming strategy.
-            return (changed.isAssociation() && joinColumn(changed).isEmpty()) || isRenamed();
+            boolean mayBeDefault = changed.isAssociation()
+                    && joinColumn(changed).isEmpty()
+                    && all.stream().noneMatch(each -> isKey(each, name));
+            return isKey(changed, name) || mayBeDefault || isRenamed();
         }
-        // Two attributes share a column only if one is a key or read-only, as with tierId beside tier.
-        return others.stream()
-                .anyMatch(other -> (changed.isAssociation() || other.isAssociation()) && mayShareColumn(other));
+        return others.stream().anyMatch(other -> mayShareColumn(changed, other));
+    }
+
+    /** Two attributes share a column only if one is a key or read-only, as with {@code tierId} beside {@code tier}. */
+    private boolean mayShareColumn(Attribute changed, Attribute other) {
+        if (other.annotation("Id").isPresent()) {
+            // This may also be the end of a path in JPQL, such as m.tier.id.
+            return changed.isAssociation()
+                    || isKey(other, changed.column(orm.graph().module()));
+        }
+        return other.has("insertable", "false")
+                && (isKey(changed, other.column(orm.graph().module()))
+                        || isKey(other, changed.column(orm.graph().module())));
+    }
+
+    /** Whether a column is that of an association, by its given name or else by the usual one. */
+    private boolean isKey(Attribute association, String column) {
+        String given = joinColumn(association);
+        return association.isAssociation()
+                && (given.isEmpty()
+                        ? letters(column).startsWith(letters(association.name()))
+                        : letters(column).equals(letters(given)));
     }
 
     /** Naming strategies differ in their underscores and in the letter case. */
     private boolean hasName(Attribute attribute, String name) {
         ProgramIndex module = orm.graph().module();
         return Stream.of(attribute.name(), attribute.column(module), joinColumn(attribute))
-                        .anyMatch(each -> letters(each).equalsIgnoreCase(letters(name)))
+                        .anyMatch(each -> letters(each).equals(letters(name)))
                 || Entities.of(module).attribute(entity, name).equals(attribute.name());
     }
 
@@ -135,12 +158,7 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
     }
 
     private static String letters(String name) {
-        return name.replaceAll("[^\\p{L}\\p{N}]", "");
-    }
-
-    private static boolean mayShareColumn(Attribute attribute) {
-        return attribute.has("insertable", "false")
-                || attribute.annotation("Id").isPresent();
+        return name.replaceAll("[^\\p{L}\\p{N}]", "").toLowerCase(Locale.ROOT);
     }
 
     private boolean isRenamed() {

@@ -93,9 +93,16 @@ sealed interface Payload {
             }
             Expression event = call.arguments().get(position);
             return isReceived(graph, body.type(event).name())
-                    ? Stream.of(Own.KNOWN)
+                    ? Stream.of(received())
                     : body.syntax().sources().ends(event).stream()
                             .flatMap(each -> of(graph, new Mention(caller, each)));
+        }
+
+        /** Spring also selects a listener by its type arguments, which the event tells only at run time. */
+        private Payload received() {
+            boolean isGeneric = listener.method().parameters().stream()
+                    .anyMatch(each -> !each.arguments().isEmpty());
+            return isGeneric ? Own.POSSIBLE : Own.KNOWN;
         }
 
         private boolean isReceived(CallGraph graph, String type) {
@@ -107,7 +114,7 @@ sealed interface Payload {
         private Stream<Payload> of(CallGraph graph, Mention event) {
             String type = graph.body(event.member()).type(event.at()).name();
             if (isReceived(graph, type)) {
-                return Stream.of(Own.KNOWN);
+                return Stream.of(received());
             } else if (FrameworkCalls.of(graph).isUnrelated(listener, type)) {
                 return Stream.empty();
             }
