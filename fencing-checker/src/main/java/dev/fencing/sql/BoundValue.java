@@ -94,6 +94,11 @@ public record BoundValue(
             return kind == TokenKind.NUMBER;
         }
 
+        /** For internal use: whether it is a string, and not the name of an enum constant. */
+        public boolean isText() {
+            return kind == TokenKind.STRING && enumNames.isEmpty();
+        }
+
         public static Constant string(String value) {
             return new Constant(TokenKind.STRING, value, List.of());
         }

@@ -11,6 +11,9 @@ public interface CallFacts {
 
     RejectionSummary summary(Expression call);
 
+    /** Returns the value of a constant, if it is an integer. */
+    Optional<Long> number(Expression constant);
+
     /** Whether the call writes a fenced table or has an effect outside the database. */
     boolean hasEffect(Expression call);
 

@@ -1,6 +1,7 @@
 package dev.fencing.code.results;
 
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.types.Constants;
 import dev.fencing.code.types.Exceptions;
 import java.util.Map;
 import java.util.Optional;
@@ -69,13 +70,6 @@ final class Comparisons {
     }
 
     private static boolean holds(int order, String operator) {
-        return switch (operator) {
-            case "==" -> order == 0;
-            case "!=" -> order != 0;
-            case "<" -> order < 0;
-            case "<=" -> order <= 0;
-            case ">" -> order > 0;
-            default -> order >= 0;
-        };
+        return Constants.compare(order, operator).orElseThrow();
     }
 }

@@ -107,7 +107,7 @@ final class FactEvaluator {
         for (Expression label : labels) {
             Fact match = label instanceof Expression.TypePattern pattern
                     ? Comparisons.instanceOf(selector, pattern.type().name())
-                    : Comparisons.compare(selector, "==", evaluate(label));
+                    : Comparisons.compare(selector, "==", beside(selector, label, evaluate(label)));
             if (match.truth().orElse(false) || (labels.size() == 1 && match.equals(Fact.ANY_APPLIED))) {
                 return match;
             }
@@ -123,8 +123,9 @@ final class FactEvaluator {
             return shortCircuit(operands, operator.equals("||"));
         }
         if (operands.size() == 2 && Comparisons.isComparison(operator)) {
-            Fact left = evaluate(operands.get(0));
-            Fact right = evaluate(operands.get(1));
+            Fact first = evaluate(operands.get(0));
+            Fact right = beside(first, operands.get(1), evaluate(operands.get(1)));
+            Fact left = beside(right, operands.get(0), first);
             if (path.phase == Phase.NOTICED
                     && operator.matches("[=!]=")
                     && List.of(left, right).contains(Fact.ZERO_ROWS)
@@ -159,6 +160,19 @@ final class FactEvaluator {
             return value.with(value.isResult() ? "" : "-" + value.constant());
         }
         return value.truth().map(truth -> value.with(!truth)).orElse(value.with(""));
+    }
+
+    /** A constant has its value beside a count. Elsewhere its name decides, as that of a status code. */
+    private Fact beside(Fact other, Expression code, Fact value) {
+        boolean isCount = other.summed().equals(Fact.SUM) || other.constant().equals(Fact.POSITIVE);
+        return isCount && value.dependence() == Dependence.NONE
+                ? rejection
+                        .calls
+                        .number(code)
+                        .map(String::valueOf)
+                        .map(value::with)
+                        .orElse(value)
+                : value;
     }
 
     private Fact shortCircuit(List<Expression> operands, boolean decisive) {

@@ -11,6 +11,7 @@ import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Constants;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -152,11 +153,9 @@ record KnownLiterals(BodySyntax syntax, Map<Span, String> values) {
                 .map(each -> isZero(each) || Trees.isLiteral(each, "0") ? "0" : Trees.isLiteral(each, "1") ? "1" : "?")
                 .collect(Collectors.joining());
         int order = Character.compare(sides.charAt(0), sides.charAt(1));
-        Map<String, Boolean> results = Map.of(
-                "==", order == 0, "!=", order != 0, "<", order < 0, "<=", order <= 0, ">", order > 0, ">=", order >= 0);
         return sides.contains("?")
                 ? Optional.empty()
-                : Optional.ofNullable(results.get(test.operator())).map(String::valueOf);
+                : Constants.compare(order, test.operator()).map(String::valueOf);
     }
 
     private static boolean isComparison(Expression.Operation test) {

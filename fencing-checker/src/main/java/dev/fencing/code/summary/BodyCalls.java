@@ -4,6 +4,7 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.async.AsyncOperators;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.results.CallFacts;
 import dev.fencing.code.results.Fact;
@@ -18,6 +19,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Constants;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
@@ -77,7 +79,7 @@ public final class BodyCalls implements CallFacts {
     /** Returns the same description without the calls that are only guessed to write, if there are any. */
     public Optional<BodyCalls> withoutGuesses() {
         Set<Span> guesses = body.calls().keySet().stream()
-                .filter(call -> underClaim(call).findAny().isPresent() && claimed.isGuess(call, site(call)))
+                .filter(this::isGuess)
                 .map(Expression::span)
                 .collect(Collectors.toSet());
         return guesses.isEmpty()
@@ -142,10 +144,42 @@ public final class BodyCalls implements CallFacts {
         RejectionSummary declared = site.callee()
                 .filter(callee -> callee.answers() || callee.signals() || summaries.sharesClaim(site))
                 .map(rejection)
+                .or(() -> countHelpers(call)
+                        .flatMap(helper -> rejection
+                                .apply(body.module().methods().callee(helper))
+                                .result()
+                                .stream()
+                                .filter(result -> CountHelpers.of(body.module()).leavesTest(helper, result)))
+                        .map(RejectionSummary::returning)
+                        .reduce(RejectionSummary::join))
                 .orElse(RejectionSummary.NONE);
         return declared.result().isPresent()
                 ? declared
                 : underClaim(call).map(rejection).reduce(declared, RejectionSummary::join);
+    }
+
+    /** Returns the methods behind a call that may return a count, although nothing in the call shows a claim. */
+    private Stream<Member> countHelpers(Expression code) {
+        CountHelpers helpers = CountHelpers.of(body.module());
+        if (helpers.all().isEmpty()
+                || summaries.sharesClaim(site(code))
+                || underClaim(code).findAny().isPresent()) {
+            return Stream.empty();
+        }
+        return body.typed().reached(body.types().syntax().asCall(code)).stream()
+                .filter(helpers.all()::contains)
+                .filter(helper -> !summaries.takesClaim(body.module().methods().callee(helper)));
+    }
+
+    private boolean isGuess(Expression call) {
+        if (underClaim(call).findAny().isPresent()) {
+            return claimed.isGuess(call, site(call));
+        }
+        return countHelpers(call).findAny().isPresent()
+                && body.typed()
+                        .mayRunOther(
+                                body.types().syntax().asCall(call),
+                                CountHelpers.of(body.module()).all()::contains);
     }
 
     private Stream<Callee> underClaim(Expression call) {
@@ -159,6 +193,11 @@ public final class BodyCalls implements CallFacts {
                         .flatMap(call -> callee.executedBy(call).stream())
                         .anyMatch(each -> countMatters.test(each.use()))
                 || callee.inlined().values().stream().anyMatch(this::executes);
+    }
+
+    @Override
+    public Optional<Long> number(Expression constant) {
+        return Constants.number(body.types(), constant);
     }
 
     @Override

@@ -8,9 +8,8 @@ import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.Constants;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.check.ClaimStatements;
 import dev.fencing.rule.parse.ParsedSql;
@@ -107,47 +106,12 @@ public final class ClaimValues implements LockedValues.Evaluated {
 
     @Override
     public Optional<BoundValue.Constant> constant(Expression value) {
-        return constant(body.module(), body.types(), value);
-    }
-
-    static Optional<BoundValue.Constant> constant(ProgramIndex module, BodyTypes types, Expression value) {
-        if (value instanceof Expression.Value literal) {
-            return BoundValue.Constant.ofLiteral(literal.asWritten()).filter(BoundValue.Constant::isNumber);
-        } else if (value instanceof Expression.Call call && call.arguments().isEmpty()) {
-            return call.receiver().flatMap(receiver -> converted(module, types, receiver, call.name()));
+        if (value instanceof Expression.Call call && call.arguments().isEmpty()) {
+            return call.receiver().flatMap(receiver -> Constants.converted(body.types(), receiver, call.name()));
         }
-        return types.field(value).filter(known -> known.field().isFinal()).flatMap(known -> {
-            List<String> names = enumNames(known);
-            if (names.contains(known.field().name())) {
-                return Optional.of(BoundValue.Constant.ofEnum(known.field().name(), names));
-            }
-            return known.field().initializer().orElse(null) instanceof Expression.Value literal
-                    ? BoundValue.Constant.ofLiteral(literal.asWritten())
-                    : Optional.empty();
-        });
-    }
-
-    /** Returns the name of an enum constant, if that is what a method of it returns. */
-    static Optional<BoundValue.Constant> converted(
-            ProgramIndex module, BodyTypes types, Expression value, String method) {
-        if (!method.equals("toString") && !method.equals("name")) {
-            return Optional.empty();
-        }
-        return types.field(value)
-                .filter(known -> enumNames(known).contains(known.field().name()))
-                .filter(known -> method.equals("name")
-                        || module.methods().of(known.in(), "toString").isEmpty())
-                .map(known -> BoundValue.Constant.string(known.field().name()));
-    }
-
-    private static List<String> enumNames(ProgramIndex.KnownField known) {
-        TypeDeclaration type = known.in().type();
-        return type.fields().stream()
-                .filter(field -> type.kind() == TypeDeclaration.Kind.ENUM
-                        && field.type().equals(type.name())
-                        && field.initializer().orElse(null) instanceof Expression.New)
-                .map(Field::name)
-                .toList();
+        // The evaluator itself knows strings and the other literals.
+        return Constants.of(body.types(), value)
+                .filter(each -> value instanceof Expression.Value ? each.isNumber() : !each.isText());
     }
 
     @Override

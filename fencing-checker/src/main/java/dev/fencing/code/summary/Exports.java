@@ -61,6 +61,9 @@ final class Exports {
             boolean sql = hasSql.test(file);
             Known.in(file).forEach(in -> index(in, fencing, sql));
         }
+        CountHelpers.of(module)
+                .all()
+                .forEach(each -> add(new Export(each.className(), each.method().name())));
         while (!pending.isEmpty()) {
             Export next = pending.pop();
             if (next.owner().isEmpty()) {

@@ -17,6 +17,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.Constants;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.WriteContext;
@@ -188,15 +189,12 @@ public final class PassedConstants {
 
     private Optional<Constant> constant(BodyTypes types, Source source) {
         Expression value = source.value().at();
-        Optional<Constant> constant = value instanceof Expression.Text text
-                ? Optional.of(Constant.string(text.text().text()))
-                : value instanceof Expression.Value literal
-                        ? Constant.ofLiteral(literal.asWritten())
-                        : ClaimValues.constant(module, types, value);
-        return source.conversion().isEmpty()
-                ? constant
-                : constant.filter(PassedConstants::isEnum)
-                        .flatMap(any -> ClaimValues.converted(module, types, value, source.conversion()));
+        if (!source.conversion().isEmpty()) {
+            return Constants.converted(types, value, source.conversion());
+        }
+        return value instanceof Expression.Call call && call.arguments().isEmpty()
+                ? Constants.converted(types, types.receiver(call), call.name())
+                : Constants.of(types, value);
     }
 
     /** Returns all expressions whose value one may have; none if they are unknown. */

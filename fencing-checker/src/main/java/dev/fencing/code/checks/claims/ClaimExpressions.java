@@ -4,9 +4,9 @@ import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.checks.claims.ClaimValue.Plain;
 import dev.fencing.code.checks.claims.ClaimValue.Range;
 import dev.fencing.code.library.Containers;
-import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Constants;
 import dev.fencing.code.types.Lambdas;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,10 @@ import java.util.stream.Stream;
 record ClaimExpressions(WonClaims method) {
 
     List<ClaimPath> evaluate(Expression code, ClaimPath path) {
-        if (code instanceof Expression.Value literal) {
-            return List.of(path.giving(ClaimValue.ofLiteral(literal.asWritten())));
+        Optional<ClaimValue> constant =
+                Constants.of(method.body().types(), code).map(ClaimValue::of);
+        if (constant.isPresent()) {
+            return List.of(path.giving(constant.get()));
         } else if (code instanceof Expression.Name || code instanceof Expression.Select) {
             return variable(code, path);
         } else if (code instanceof Expression.Cast cast) {
@@ -74,17 +76,8 @@ record ClaimExpressions(WonClaims method) {
     }
 
     private List<ClaimPath> variable(Expression name, ClaimPath path) {
-        Optional<ClaimValue> constant = new ClaimValues(method.body())
-                .constant(name)
-                .map(each -> each.enumNames().isEmpty()
-                        ? ClaimValue.ofLiteral(each.value())
-                        : new ClaimValue.Named(each.value()));
-        if (constant.isPresent()) {
-            return List.of(path.giving(constant.get()));
-        } else if (!(name instanceof Expression.Select select) || Trees.isThis(select.target())) {
+        if (!(name instanceof Expression.Select select) || Trees.isThis(select.target())) {
             return List.of(path.giving(path.get(Trees.nameOf(name))));
-        } else if (Trees.nameOf(select.target()).equals("Boolean")) {
-            return List.of(path.giving(ClaimValue.of(select.name().equals("TRUE"))));
         } else {
             return ClaimPath.then(
                     method.evaluate(select.target(), path),

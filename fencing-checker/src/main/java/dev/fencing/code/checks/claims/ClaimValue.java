@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.tree.Span;
+import dev.fencing.sql.BoundValue;
 
 /** What is known about a value on one path through a claim method. A container has the value of its elements. */
 sealed interface ClaimValue {
@@ -52,12 +53,14 @@ sealed interface ClaimValue {
         return truth ? Plain.TRUE : Plain.FALSE;
     }
 
-    static ClaimValue ofLiteral(String written) {
-        if (written.matches("\\d{1,18}[lL]?")) {
-            long number = Long.parseLong(written.replaceFirst("[lL]", ""));
+    static ClaimValue of(BoundValue.Constant constant) {
+        if (constant.isNumber()) {
+            long number = Long.parseLong(constant.value());
             return new Range(number, number, false);
+        } else if (!constant.enumNames().isEmpty()) {
+            return new Named(constant.value());
         }
-        return switch (written) {
+        return switch (constant.isText() ? "" : constant.value()) {
             case "true" -> Plain.TRUE;
             case "false" -> Plain.FALSE;
             case "null" -> Plain.NULL;

@@ -107,8 +107,8 @@ record ExpressionInterpreter(Interpreter run) {
 
     private List<State.Result> value(Frame frame, Expression code, State state) {
         if (code instanceof Expression.Value literal) {
-            return List.of(state.giving(
-                    Tracked.of(KnownValues.of(literal)).named(Optional.of(Identity.fixed(literal.asWritten())))));
+            return List.of(state.giving(Tracked.of(KnownValues.of(frame.body(), literal))
+                    .named(Optional.of(Identity.fixed(literal.asWritten())))));
         } else if (code instanceof Expression.Text || code instanceof Expression.ClassLiteral) {
             return List.of(state.giving(Tracked.of(
                             code instanceof Expression.Text text
@@ -303,7 +303,7 @@ record ExpressionInterpreter(Interpreter run) {
             return List.of(state.giving(frame.call().self()));
         }
         Optional<KnownField> field = types.field(name);
-        Constant constant = KnownValues.of(name, field);
+        Constant constant = KnownValues.of(frame.body(), name);
         if (constant.isKnown() || types.named(name).isPresent()) {
             return List.of(
                     state.giving(Tracked.of(constant).named(field.map(each -> Identity.fixed(each.qualifiedName())))));

@@ -352,7 +352,7 @@ record StatementInterpreter(Interpreter run) {
     /** The label of an enum constant need not be in scope, so only its name is compared. */
     private static Constant isEqual(Frame frame, Tracked selector, Expression label) {
         return selector.constant().kind() == Constant.Kind.ENUM
-                ? Constant.of(KnownValues.matches(selector, label))
+                ? Constant.of(KnownValues.matches(frame.body(), selector, label))
                 : KnownValues.apply("==", List.of(selector, Tracked.of(KnownValues.of(frame.body(), label))));
     }
 

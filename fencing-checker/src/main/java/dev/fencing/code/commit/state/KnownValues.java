@@ -3,14 +3,13 @@ package dev.fencing.code.commit.state;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Constants;
+import dev.fencing.sql.BoundValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Computes with the constants by which code learns whether a check has found its row.
@@ -24,51 +23,25 @@ import java.util.regex.Pattern;
  */
 public final class KnownValues {
 
-    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,17})");
-    private static final Pattern LONG_SUFFIX = Pattern.compile("(?<=\\d)[lL]$");
-
     private static final Set<String> UNBOXING = Set.of("intValue", "longValue", "booleanValue");
 
     private KnownValues() {}
 
-    public static Constant of(Expression.Value literal) {
-        String text = LONG_SUFFIX.matcher(literal.asWritten()).replaceFirst("");
-        return switch (text) {
-            case "true" -> Constant.TRUE;
-            case "false" -> Constant.FALSE;
-            case "null" -> Constant.NULL;
-            default -> NUMBER.matcher(text).matches() ? Constant.of(Long.parseLong(text)) : Constant.UNKNOWN;
-        };
-    }
-
-    /** Returns the value of a constant, such as {@code Boolean.TRUE} or that of an enum. */
-    public static Constant of(Expression name, Optional<KnownField> field) {
-        if (name instanceof Expression.Select select
-                && Trees.nameOf(select.target()).equals("Boolean")) {
-            return switch (select.name()) {
-                case "TRUE" -> Constant.TRUE;
-                case "FALSE" -> Constant.FALSE;
-                default -> Constant.UNKNOWN;
-            };
-        }
-        return field.filter(each -> each.field().isFinal())
-                .map(KnownValues::ofFinal)
+    /** Returns the value of a literal or of a constant's name. */
+    public static Constant of(TypedBody body, Expression code) {
+        return Constants.number(body.types(), code)
+                .map(Constant::of)
+                .or(() -> Constants.of(body.types(), code).map(KnownValues::of))
                 .orElse(Constant.UNKNOWN);
     }
 
-    /** Returns the value of a literal or of a constant's name. */
-    public static Constant of(TypedBody body, Expression code) {
-        if (code instanceof Expression.Value literal) {
-            return of(literal);
+    private static Constant of(BoundValue.Constant value) {
+        if (!value.enumNames().isEmpty()) {
+            return Constant.ofEnum(value.value());
+        } else if (value.isText()) {
+            return Constant.ofText(value.value());
         }
-        return code instanceof Expression.Text text
-                ? Constant.ofText(text.text().text())
-                : of(
-                        code,
-                        Trees.nameOf(code).isEmpty()
-                                        || body.syntax().variable(code).isPresent()
-                                ? Optional.empty()
-                                : body.types().field(code));
+        return value.value().equals("null") ? Constant.NULL : Constant.of(Boolean.parseBoolean(value.value()));
     }
 
     /** Returns the constants in {@code Set.of(A, B)}, or in a final field with that value. */
@@ -101,24 +74,10 @@ public final class KnownValues {
                 .map(RowValue.AllOf::new);
     }
 
-    private static Constant ofFinal(KnownField known) {
-        Expression value = known.field().initializer().orElse(null);
-        if (value instanceof Expression.Value literal) {
-            return of(literal);
-        } else if (value instanceof Expression.Text text) {
-            return Constant.ofText(text.text().text());
-        }
-        TypeDeclaration owner = known.in().type();
-        boolean isEnumConstant = owner.kind() == TypeDeclaration.Kind.ENUM
-                && value instanceof Expression.New
-                && known.field().type().equals(owner.name());
-        return isEnumConstant ? Constant.ofEnum(known.field().name()) : Constant.UNKNOWN;
-    }
-
     /** Whether a value is known to select a case. */
-    public static boolean matches(Tracked value, Expression label) {
+    public static boolean matches(TypedBody body, Tracked value, Expression label) {
         return value.constant()
-                .equals(label instanceof Expression.Value literal ? of(literal) : Constant.ofEnum(Trees.nameOf(label)));
+                .equals(label instanceof Expression.Value ? of(body, label) : Constant.ofEnum(Trees.nameOf(label)));
     }
 
     public static Constant apply(String operator, List<Tracked> operands) {
@@ -137,14 +96,9 @@ public final class KnownValues {
         } else if (!left.isNumber() || !right.isNumber()) {
             return Constant.UNKNOWN;
         }
-        int order = Long.compare(left.number(), right.number());
-        return switch (operator) {
-            case "<" -> Constant.of(order < 0);
-            case "<=" -> Constant.of(order <= 0);
-            case ">" -> Constant.of(order > 0);
-            case ">=" -> Constant.of(order >= 0);
-            default -> Constant.UNKNOWN;
-        };
+        return Constants.compare(Long.compare(left.number(), right.number()), operator)
+                .map(Constant::of)
+                .orElse(Constant.UNKNOWN);
     }
 
     /** Returns the result of a library's method that takes no callback, and that changes nothing. */

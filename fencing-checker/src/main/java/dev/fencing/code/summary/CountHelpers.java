@@ -1,0 +1,77 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.results.Fact;
+import dev.fencing.code.value.Callee;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the methods that may return the result of a fenced write, although their signatures show no claim. Their
+ * callers must test that result, wherever the epoch comes from.
+ *
+ * <pre>{@code
+ * int store(String sku) { return stock.set(sku, tokens.current()); }
+ * }</pre>
+ */
+final class CountHelpers {
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Set<Member> helpers;
+    private final Set<Member> drawToken;
+
+    private CountHelpers(ProgramIndex module) {
+        this.graph = CallGraph.of(module);
+        this.module = module;
+        List<Member> writes = graph.inFilesWith("Fenc")
+                .filter(each -> callee(each).answers() && !callee(each).claims())
+                .toList();
+        List<Member> claims = List.copyOf(EpochTypes.of(module).claimMethods());
+        this.drawToken = above(claims);
+        // A method that claims its own job also ends it, so its caller has nothing to stop.
+        Set<Member> workers = above(claims.stream()
+                .filter(each -> module.methods().externalArbiter(each).isEmpty())
+                .toList());
+        this.helpers = above(writes).stream()
+                .filter(each -> !workers.contains(each) && !callee(each).answers())
+                .collect(Collectors.toSet());
+    }
+
+    static CountHelpers of(ProgramIndex module) {
+        return module.shared(CountHelpers.class, CountHelpers::new);
+    }
+
+    Set<Member> all() {
+        return helpers;
+    }
+
+    /**
+     * Whether what a helper returns after a rejection is left for its caller to test. A whole run that has stopped may
+     * return how much it has done, or whether it got its lock.
+     */
+    boolean leavesTest(Member helper, Fact result) {
+        return drawToken.contains(helper)
+                ? result.equals(Fact.ZERO_ROWS)
+                : !result.constant().isEmpty();
+    }
+
+    private Set<Member> above(List<Member> members) {
+        return Worklist.closure(
+                members,
+                member -> graph.callers(member).stream()
+                        .map(CallGraph.Site::caller)
+                        .filter(each -> Callee.COUNTS.contains(callee(each).result())
+                                && !module.names(each.in().file())
+                                        .has(each.method().annotations(), "FencedJob")));
+    }
+
+    private Callee callee(Member member) {
+        return module.methods().callee(member);
+    }
+}

@@ -1,0 +1,77 @@
+package com.example.depot;
+
+import dev.fencing.annotations.*;
+import dev.fencing.runtime.*;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+class Stock {
+    static final String SET = "UPDATE inventory SET quantity = 0, writer_epoch = ? WHERE sku = 'a' AND writer_epoch < ?";
+    JdbcTemplate jdbc;
+
+    @FencedWrite("inventory")
+    int clear(@FencingEpoch long epoch) { return jdbc.update(SET, epoch, epoch); }
+}
+
+interface Tokens { @ClaimStatement(externalArbiter = "the lock service") long next(); }
+
+interface Shelf { boolean empty(); }
+
+class Shelves implements Shelf {
+    Stock stock;
+    Tokens tokens;
+
+    int inJob() { return stock.clear(CurrentJob.execution().orElseThrow().token().epoch()); }
+
+    int withToken() { return stock.clear(tokens.next()); }
+
+    public boolean empty() { return inJob() == 1; }
+
+    boolean wholeRun() {
+        if (stock.clear(tokens.next()) == 0) return false;
+        return true;
+    }
+
+    int size() {
+        if (inJob() == 0) throw new IllegalStateException();
+        return 3;
+    }
+}
+
+interface Bin { int empty(); }
+
+class RealBin implements Bin {
+    Shelves shelves;
+
+    public int empty() { return shelves.inJob(); }
+}
+
+class DryBin implements Bin {
+    public int empty() { return 0; }
+}
+
+class Recount {
+    Bin bin;
+    Shelves shelves;
+    Shelf shelf;
+
+    // expect: FencedResultIgnored
+    @FencedJob("a") public void drops() { shelves.inJob(); }
+
+    // expect: FencedResultIgnored
+    public void dropsWithToken() { shelves.withToken(); }
+
+    // expect: FencedResultIgnored
+    @FencedJob("b") public void dropsBehindAnInterface() { shelf.empty(); }
+
+    // expect: UnverifiableEpoch
+    @FencedJob("e") public void dropsOfAGuessedCallee() { bin.empty(); }
+
+    // expect: none
+    @FencedJob("c") public void tests() { if (!shelf.empty()) throw new IllegalStateException(); }
+
+    // expect: none
+    public void dropsAfterAWholeRun() { shelves.wholeRun(); }
+
+    // expect: none
+    @FencedJob("d") public void dropsAnotherNumber() { shelves.size(); }
+}
