@@ -31,10 +31,7 @@ public final class Components {
         module.allTypes()
                 .filter(this::isDeclared)
                 .forEach(in -> types.addAll(module.withSupertypes(in.type().qualifiedName())));
-        module.files().stream()
-                .filter(file -> SourceText.contains(file, "Bean"))
-                .flatMap(file -> graph.members(file).stream())
-                .filter(each -> graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
+        BeanMethods.of(graph).ofType(type -> true).stream()
                 .flatMap(each -> Stream.concat(
                         Stream.of(module.resultOf(each)),
                         graph.body(each).syntax().results(each.method()).stream()

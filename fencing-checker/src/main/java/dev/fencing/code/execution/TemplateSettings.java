@@ -4,7 +4,6 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.TransactionSettings;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -42,17 +41,12 @@ public final class TemplateSettings {
 
     private final CallGraph graph;
     private final Usages usages;
-    private final List<Member> beans;
     private final List<Mention> setters;
     private final Fixpoint<Mention, Object> origins = new Fixpoint<>(this::trace);
 
     private TemplateSettings(CallGraph graph) {
         this.graph = graph;
         this.usages = new Usages(graph.module());
-        this.beans = graph.members()
-                .filter(each -> TransactionSettings.isTemplate(each.method().result())
-                        && graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
-                .toList();
         this.setters = graph.calling(TransactionSettings::configuresTemplate)
                 .map(graph::body)
                 .flatMap(body -> body.syntax().calls().stream()
@@ -137,27 +131,32 @@ public final class TemplateSettings {
         Optional<List<Annotation>> annotations = position < 0
                 ? body.types().ownField(use.at()).map(field -> field.field().annotations())
                 : Optional.of(member.method().parameters().get(position).annotations());
-        return annotations.map(each -> injected(Trees.nameOf(use.at()), each)).orElse(Set.of(Origin.UNKNOWN));
+        return annotations
+                .map(each -> injected(member, Trees.nameOf(use.at()), each))
+                .orElse(Set.of(Origin.UNKNOWN));
     }
 
     /**
      * Among several beans of a type, Spring injects the one that is named, the primary one, or that of the variable's
      * name.
      */
-    private Set<Object> injected(String name, List<Annotation> annotations) {
-        boolean isQualified = annotations.stream()
-                .anyMatch(each -> DataSources.qualifier(Names.simple(each.type()))
-                        .flatMap(each::value)
-                        .isPresent());
-        List<Member> named = beans.stream()
-                .filter(each -> Components.namesOf(graph.module(), each).contains(name))
-                .toList();
-        boolean hasPrimary = beans.stream().flatMap(graph::methodAnnotations).anyMatch(DataSources::isPrimary);
-        if (beans.isEmpty()) {
+    private Set<Object> injected(Member member, String name, List<Annotation> annotations) {
+        // A qualifier counts even if its value is unknown.
+        boolean isQualified =
+                BeanMethods.of(graph).qualifier(member.in(), annotations).isPresent()
+                        || annotations.stream()
+                                .anyMatch(each -> DataSources.qualifier(Names.simple(each.type()))
+                                        .flatMap(each::value)
+                                        .isPresent());
+        BeanMethods beans = BeanMethods.of(graph);
+        List<Member> all = beans.ofType(TransactionSettings::isTemplate);
+        if (all.isEmpty()) {
             return Set.of(isQualified ? Origin.UNKNOWN : Origin.BOOT);
         }
-        return from((named.isEmpty() || isQualified || hasPrimary ? beans : named)
-                .stream().flatMap(graph::results));
+        List<Member> named =
+                all.stream().filter(each -> beans.hasName(each, name)).toList();
+        boolean isByName = !named.isEmpty() && !isQualified && all.stream().noneMatch(beans::isPrimary);
+        return from((isByName ? named : all).stream().flatMap(graph::results));
     }
 
     private Set<Object> from(Stream<Mention> values) {

@@ -1,6 +1,7 @@
 package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.BeanMethods;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.resolve.Member;
@@ -37,7 +38,7 @@ final class Holders {
     private Holders(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
-        this.beans = new BeanMethods(graph);
+        this.beans = BeanMethods.of(graph);
     }
 
     static Holders of(CallGraph graph) {

@@ -3,6 +3,7 @@ package dev.fencing.code.paths;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.BeanMethods;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Match;
 import dev.fencing.code.resolve.Member;

@@ -3,6 +3,7 @@ package dev.fencing.code.paths;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.BeanMethods;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.library.Containers;
@@ -53,7 +54,7 @@ public final class PoolTracer {
 
     public static PoolTracer of(CallGraph graph) {
         return graph.module()
-                .shared(PoolTracer.class, "", () -> new PoolTracer(graph, new BeanMethods(graph), Optional.empty()));
+                .shared(PoolTracer.class, "", () -> new PoolTracer(graph, BeanMethods.of(graph), Optional.empty()));
     }
 
     /**
@@ -161,10 +162,6 @@ public final class PoolTracer {
     PoolTracer in(Member bean) {
         boolean hasOneClass = graph.subtypes(bean.className()).findAny().isEmpty();
         return hasOneClass ? new PoolTracer(graph, beans, Optional.of(bean.className())) : this;
-    }
-
-    BeanMethods beans() {
-        return beans;
     }
 
     private Optional<Mention> traceToOtherPool(Mention start, Consumer<Mention> origins) {

@@ -1,6 +1,7 @@
 package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.BeanMethods;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Match;
 import dev.fencing.code.library.ThreadTransactions;
@@ -57,7 +58,7 @@ public final class SessionFactories {
     private SessionFactories(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
-        this.beans = PoolTracer.of(graph).beans();
+        this.beans = BeanMethods.of(graph);
         module.allTypes().forEach(in -> in.type().annotations().forEach(each -> addScan(in, each)));
         this.areDeclared = scans.stream().anyMatch(each -> !each.factory().isEmpty())
                 || Stream.of(MYBATIS, JPA)

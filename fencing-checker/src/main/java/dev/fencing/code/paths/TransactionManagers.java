@@ -2,6 +2,7 @@ package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.BeanMethods;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.TemplateSettings;

@@ -4,7 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.execution.Components;
+import dev.fencing.code.execution.BeanMethods;
 import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.TemplateSettings;
 import dev.fencing.code.execution.TransactionalAnnotation;
@@ -12,7 +12,6 @@ import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.paths.PoolTracer;
@@ -53,7 +52,7 @@ public final class Wiring {
     private final ProgramIndex module;
     private final ExecutedSql sql;
     private final TemplateSettings templates;
-    private final List<Member> beans;
+    private final BeanMethods beans;
 
     private final boolean mayBatch;
     private final Map<Question, Boolean> answers = new HashMap<>();
@@ -63,10 +62,7 @@ public final class Wiring {
         this.module = graph.module();
         this.sql = sql;
         this.templates = TemplateSettings.of(graph);
-        this.beans = graph.inFilesWith("Bean")
-                .filter(each -> graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
-                .toList();
-
+        this.beans = BeanMethods.of(graph);
         this.mayBatch = mentions(StatementApis.BATCH_EXECUTOR);
     }
 
@@ -106,7 +102,7 @@ public final class Wiring {
     /** Spring can inject a lambda only if a bean method returns one. */
     private boolean mayBeLambda(TypedBody body, Expression.Call call, String type) {
         boolean isComponent = ProxyTracer.of(graph).isOnInjectedBean(body.member(), call)
-                && beans.stream().noneMatch(each -> module.isSubtype(module.resultOf(each), type));
+                && beans.ofType(each -> module.isSubtype(each, type)).isEmpty();
         return !isComponent && !Lambdas.of(module).implementing(type).isEmpty();
     }
 
@@ -157,8 +153,7 @@ public final class Wiring {
                         .anyMatch(each -> (each.at() instanceof Expression.New || each.at() instanceof Expression.Call)
                                 && createsContext(graph.body(each.member()), each.at()))
                 ? origins.stream().anyMatch(isProxy)
-                : beans.stream()
-                        .filter(each -> SpringTransactions.configuresContext(module.resultOf(each)))
+                : beans.ofType(SpringTransactions::configuresContext).stream()
                         .allMatch(each -> graph.body(each).syntax().expressions().stream()
                                 .map(code -> new Mention(each, code))
                                 .anyMatch(isProxy));
@@ -223,20 +218,14 @@ public final class Wiring {
     /** Whether a transaction manager, which is the default one if its name is empty, manages the application's pool. */
     public boolean isOwnManager(String name) {
         return ask("manager", name, () -> {
-            List<Member> all = beans.stream()
-                    .filter(each -> SpringTransactions.isManager(module.resultOf(each)))
-                    .toList();
+            List<Member> all = beans.ofType(SpringTransactions::isManager);
             List<Member> chosen = all.size() == 1
                     ? all
-                    : all.stream()
-                            .filter(each -> graph.methodAnnotations(each).anyMatch(DataSources::isPrimary))
-                            .toList();
+                    : all.stream().filter(beans::isPrimary).toList();
             boolean isDefault = name.isEmpty()
                     || (all.isEmpty()
                             ? name.equals(SpringTransactions.DEFAULT_MANAGER)
-                            : chosen.stream()
-                                    .allMatch(each ->
-                                            Components.namesOf(module, each).contains(name)));
+                            : chosen.stream().allMatch(each -> beans.hasName(each, name)));
             boolean isAmbiguous = !all.isEmpty() && chosen.size() != 1;
             if (!isDefault || isAmbiguous) {
                 return false;
@@ -252,8 +241,8 @@ public final class Wiring {
         return ask(
                 "second manager",
                 name,
-                () -> beans.stream()
-                        .filter(each -> Components.namesOf(module, each).contains(name))
+                () -> beans.ofType(type -> true).stream()
+                        .filter(each -> beans.hasName(each, name))
                         .flatMap(graph::results)
                         .anyMatch(each -> PoolTracer.of(graph).origins(each).isEmpty()));
     }
@@ -268,8 +257,7 @@ public final class Wiring {
                 "",
                 () -> !isPoolReplaced()
                         && SpringTransactions.MANAGER_SETTINGS.stream().noneMatch(this::mentions)
-                        && beans.stream()
-                                .filter(each -> SpringTransactions.isManager(module.resultOf(each)))
+                        && beans.ofType(SpringTransactions::isManager).stream()
                                 .flatMap(graph::results)
                                 .allMatch(each -> isOwnPool(each.member(), each.at())));
     }
@@ -289,10 +277,8 @@ public final class Wiring {
                 && PoolTracer.of(graph)
                         .otherPool(member, call)
                         .filter(name -> !name.isEmpty()
-                                && beans.stream()
-                                        .noneMatch(each ->
-                                                Components.namesOf(module, each).contains(name)
-                                                        || DataSources.isPool(module.resultOf(each))))
+                                && !beans.isDeclared(name)
+                                && beans.ofType(DataSources::isPool).isEmpty())
                         .isPresent();
     }
 

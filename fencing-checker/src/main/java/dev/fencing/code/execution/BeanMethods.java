@@ -1,9 +1,9 @@
-package dev.fencing.code.paths;
+package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.Components;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -14,37 +14,66 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the {@code @Bean} methods whose result Spring injects. Each method here returns the expressions that create the
- * bean, or nothing if the bean is, or may be on, a pool other than the application's own.
+ * Finds the {@code @Bean} methods, and selects among them as Spring does. To trace a bean gives the expressions that
+ * create it, or nothing if the bean is, or may be on, a pool other than the application's own.
  */
-final class BeanMethods {
+public final class BeanMethods {
+
+    /** An annotation of the application that is a qualifier gets a name that no bean can have. */
+    private static final String OWN = "@";
 
     private final CallGraph graph;
     private final List<Member> declared;
+    private final List<Member> withOverrides;
     private final List<Member> pools;
 
-    BeanMethods(CallGraph graph) {
+    private BeanMethods(CallGraph graph) {
         this.graph = graph;
-        this.declared = graph.inFilesWith("Bean")
-                .filter(each -> Names.hasAnnotation(each.method().annotations(), ThreadTransactions::declaresBean))
+        this.declared = graph.members()
+                .filter(each -> graph.withMetaAnnotations(
+                                each.in(), each.method().annotations())
+                        .anyMatch(annotation -> ThreadTransactions.declaresBean(Names.simple(annotation.type()))))
+                .toList();
+        Set<String> names = declared.stream().map(each -> each.method().name()).collect(Collectors.toSet());
+        this.withOverrides = graph.members()
+                .filter(each -> names.contains(each.method().name())
+                        && graph.methodAnnotations(each).anyMatch(ThreadTransactions::declaresBean))
                 .toList();
         this.pools = declared.stream().filter(BeanMethods::isPool).toList();
     }
 
+    public static BeanMethods of(CallGraph graph) {
+        return graph.module().shared(BeanMethods.class, "", () -> new BeanMethods(graph));
+    }
+
+    /** Returns the methods that may create a bean of some types, including overrides without the annotation. */
+    public List<Member> ofType(Predicate<String> type) {
+        return withOverrides.stream()
+                .filter(each -> type.test(graph.module().resultOf(each)))
+                .toList();
+    }
+
     /** Traces what Spring injects into a field or parameter. */
-    Optional<Stream<Mention>> injected(Known in, String type, String name, List<Annotation> annotations) {
-        Optional<String> qualifier = qualifier(in, annotations);
-        if (qualifier.isPresent()) {
-            return named(qualifier.get());
-        }
+    public Optional<Stream<Mention>> injected(Known in, String type, String name, List<Annotation> annotations) {
         List<Member> candidates = declared.stream()
                 .filter(each -> graph.module().runTogether(in, each.in()))
                 .filter(each -> Names.simple(each.method().result()).equals(Names.simple(type))
                         || (DataSources.isPool(type) && isPool(each)))
                 .toList();
+        Optional<String> qualifier = qualifier(in, annotations);
+        if (qualifier.isPresent()) {
+            // A pool and its template may share a qualifier.
+            List<Member> qualified = candidates.stream()
+                    .filter(each -> hasName(each, qualifier.get()))
+                    .toList();
+            return qualified.isEmpty() ? named(qualifier.get()) : results(qualified);
+        }
         List<Member> primary = candidates.stream().filter(this::isPrimary).toList();
         List<Member> byName =
                 candidates.stream().filter(each -> hasName(each, name)).toList();
@@ -61,7 +90,7 @@ final class BeanMethods {
     }
 
     /** Whether a field or parameter of a fitting type may get a bean, because it names no other one. */
-    boolean mayInject(Member bean, Known in, String name, List<Annotation> annotations) {
+    public boolean mayInject(Member bean, Known in, String name, List<Annotation> annotations) {
         return graph.module().runTogether(in, bean.in())
                 && qualifier(in, annotations)
                         .map(each -> hasName(bean, each))
@@ -76,16 +105,34 @@ final class BeanMethods {
                                                                         .result()))));
     }
 
-    Optional<String> qualifier(Known in, List<Annotation> annotations) {
-        return annotations.stream()
-                .flatMap(each -> DataSources.qualifier(Names.simple(each.type())).stream()
-                        .map(element -> graph.module().string(each, element, in)))
-                .filter(each -> !each.isEmpty())
+    /** Returns what the annotations of a field or parameter ask for. An own qualifier counts if a bean has it. */
+    public Optional<String> qualifier(Known in, List<Annotation> annotations) {
+        return namesIn(in, annotations)
+                .filter(each -> !each.startsWith(OWN) || isDeclared(each))
                 .findFirst();
     }
 
+    private Stream<String> namesIn(Known in, List<Annotation> annotations) {
+        return annotations.stream()
+                .flatMap(written -> graph.withMetaAnnotations(in, written)
+                        .flatMap(each -> DataSources.qualifier(Names.simple(each.type())).stream()
+                                .map(element -> graph.module().string(each, element, in))
+                                .map(name -> name.isEmpty() && !each.equals(written) ? ownName(in, written) : name)))
+                .filter(each -> !each.isEmpty());
+    }
+
+    private String ownName(Known in, Annotation qualifier) {
+        String values = qualifier.values().keySet().stream()
+                .sorted()
+                .map(element -> graph.module().strings(qualifier, element, in).stream()
+                        .findFirst()
+                        .orElse(String.join(", ", Attribute.constants(qualifier, element))))
+                .collect(Collectors.joining(", "));
+        return OWN + Names.simple(qualifier.type()) + (values.isEmpty() ? "" : "(" + values + ")");
+    }
+
     /** The qualifier of a setter applies to its parameter. That of a bean method names the bean itself. */
-    List<Annotation> qualifiers(Member member, Parameter parameter) {
+    public List<Annotation> qualifiers(Member member, Parameter parameter) {
         return contains(member)
                 ? parameter.annotations()
                 : Stream.concat(parameter.annotations().stream(), member.method().annotations().stream())
@@ -93,23 +140,23 @@ final class BeanMethods {
     }
 
     /** Traces the bean of a name. One that the sources do not declare is on another pool, unless Boot creates it. */
-    Optional<Stream<Mention>> named(String name) {
+    public Optional<Stream<Mention>> named(String name) {
         List<Member> found = declared.stream()
                 .filter(each -> hasName(each, name) || hasUnit(each, name))
                 .toList();
         return found.isEmpty() && !DataSources.isDefaultBean(name) ? Optional.empty() : results(found);
     }
 
-    List<Member> all() {
+    public List<Member> all() {
         return declared;
     }
 
-    boolean contains(Member method) {
+    public boolean contains(Member method) {
         return declared.contains(method);
     }
 
     /** Whether a call of a bean method makes a second pool, because Spring does not intercept it. */
-    boolean makesNewPool(Member method) {
+    public boolean makesNewPool(Member method) {
         return isPool(method) && contains(method) && Components.runsAtEachCall(method);
     }
 
@@ -118,23 +165,23 @@ final class BeanMethods {
     }
 
     /** Returns the annotations, as they are written, that let a bean exist only in some deployments. */
-    List<String> conditions(Member bean) {
+    public List<String> conditions(Member bean) {
         return graph.annotations(bean).stream()
                 .filter(each -> DataSources.isCondition(Names.simple(each.type())))
                 .map(each -> SourceText.compact(bean.in().file(), each.span()))
                 .toList();
     }
 
-    List<Member> pools() {
+    public List<Member> pools() {
         return pools;
     }
 
-    boolean isDeclared(String name) {
+    public boolean isDeclared(String name) {
         return declared.stream().anyMatch(each -> hasName(each, name));
     }
 
     /** Traces the results of methods, which need not declare beans. */
-    Optional<Stream<Mention>> results(List<Member> methods) {
+    public Optional<Stream<Mention>> results(List<Member> methods) {
         boolean other = methods.stream()
                 .filter(pools::contains)
                 .anyMatch(pool -> hasRival(pool) && !isPrimary(pool) && !hasDefaultName(pool));
@@ -153,11 +200,11 @@ final class BeanMethods {
         return DataSources.isPool(bean.method().result());
     }
 
-    boolean isPrimary(Member bean) {
-        return Names.hasAnnotation(bean.method().annotations(), DataSources::isPrimary);
+    public boolean isPrimary(Member bean) {
+        return graph.methodAnnotations(bean).anyMatch(DataSources::isPrimary);
     }
 
-    boolean hasName(Member bean, String name) {
+    public boolean hasName(Member bean, String name) {
         return names(bean).anyMatch(name::equals);
     }
 
@@ -174,17 +221,13 @@ final class BeanMethods {
                                 graph.module().strings(each, factory.in()).contains(name));
     }
 
-    boolean hasDefaultName(Member bean) {
+    public boolean hasDefaultName(Member bean) {
         return names(bean).anyMatch(DataSources::isDefaultBean);
     }
 
     private Stream<String> names(Member bean) {
         return Stream.concat(
                 Components.namesOf(graph.module(), bean).stream(),
-                bean.method().annotations().stream()
-                        .filter(each ->
-                                DataSources.qualifier(Names.simple(each.type())).isPresent())
-                        .flatMap(each -> Stream.of("value", "name")
-                                .flatMap(element -> graph.module().strings(each, element, bean.in()).stream())));
+                namesIn(bean.in(), bean.method().annotations()));
     }
 }
