@@ -14,6 +14,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Clocks;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
@@ -167,7 +168,8 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
         return syntax.sources().ends(number).stream()
                 .allMatch(end ->
                         (end instanceof Expression.Call || syntax.inputOf(end).isPresent())
-                                && syntax.chain(end).map(Trees::methodOf).noneMatch(isClock));
+                                && syntax.chain(end).map(Trees::methodOf).noneMatch(isClock)
+                                && !new Clocks(body.module()).give(body.types().member(), end));
     }
 
     private boolean isTicket(Callee callee, int index) {

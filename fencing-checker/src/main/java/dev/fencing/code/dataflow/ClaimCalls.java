@@ -8,6 +8,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.Clocks;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Rule;
@@ -88,8 +89,12 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (!body.place().claims() || !NUMBERS.contains(claim.result())) {
             return;
         }
+        // A private helper of a claim method may return the clock for another purpose, such as the lease.
+        boolean isDeclared = !body.isInlined() && !claim.isPrivate();
         for (Expression value : body.types().syntax().sources().ends(result)) {
-            if (Trees.chain(value).stream().anyMatch(call -> ExternalEffects.isNondeterministic(call.name()))) {
+            if (Trees.chain(value).stream().anyMatch(call -> ExternalEffects.isNondeterministic(call.name()))
+                    || (isDeclared
+                            && new Clocks(body.module()).give(body.types().member(), value))) {
                 body.report(
                         Rule.EpochNotFromClaim,
                         result.span().contains(value.span()) ? value.span() : result.span(),

@@ -24,6 +24,15 @@ public final class JavaTime {
         return CLOCKS.contains(method);
     }
 
+    /** Whether a new object of a type has the present time, if its constructor gets no argument. */
+    public static boolean startsAtPresent(String written) {
+        return written.matches("(.*\\.)?(Date|GregorianCalendar|DateTime)");
+    }
+
+    public static boolean returnsPresent(String type, String method) {
+        return type.endsWith("Calendar") && method.equals("getInstance");
+    }
+
     public static boolean convertsArgument(String method) {
         return OF_ARGUMENT.contains(method);
     }

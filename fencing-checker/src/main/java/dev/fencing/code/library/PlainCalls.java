@@ -23,6 +23,8 @@ public final class PlainCalls {
     private static final NamePattern LAZY = new NamePattern(".*(Stream|Iterator|Iterable|Comparator)");
     private static final NamePattern BAD_VALUES =
             new NamePattern("java\\.(lang|util|time|time\\.format)\\.(?!Runtime|IllegalState)\\w+Exception");
+    private static final NamePattern OF_MAIL_OR_HTTP =
+            new NamePattern("(.*\\.)?(\\w*mail\\w*|\\w*http\\w*|web|ws|hc|feign|retrofit2?)\\..*");
     private static final NamePattern SNEAKY =
             new NamePattern("sneak\\w*|rethrow|throwException|throwAsUnchecked\\w*|asRuntimeException");
     private static final NamePattern BUILDS = new NamePattern("append|bind\\w*|params?|with\\p{Lu}\\w*");
@@ -51,10 +53,11 @@ public final class PlainCalls {
     }
 
     /**
-     * Whether an exception is one by which the JDK rejects a value. A library may report anything as an illegal state.
+     * Whether no statement fails with an exception of a class, because the JDK rejects a value with it, or its package
+     * is that of a mail or HTTP library. A library may report anything as an illegal state.
      */
-    public static boolean isOfBadValue(String exception) {
-        return BAD_VALUES.matches(exception);
+    public static boolean isNotOfDatabase(String exception) {
+        return BAD_VALUES.matches(exception) || OF_MAIL_OR_HTTP.matches(exception);
     }
 
     /** Whether a library's method is known to throw checked exceptions that it does not declare. */

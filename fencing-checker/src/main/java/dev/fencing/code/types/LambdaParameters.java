@@ -10,9 +10,11 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.Callee;
 import java.util.List;
@@ -59,9 +61,22 @@ public record LambdaParameters(BodyTypes types) {
                 .filter(call -> Containers.takesElement(call.name())
                         && !call.name().equals(BodySyntax.CONSTRUCTOR)
                         && Containers.isSynchronous(types.callees().receiverType(call)))
-                .map(call ->
-                        types.isStatic(call) ? target(call) : types.callees().calledOn(call))
+                .map(call -> types.isStatic(call)
+                        ? explicitType(call).orElseGet(() -> target(call))
+                        : types.callees().calledOn(call))
                 .map(StaticType::element);
+    }
+
+    /** Returns the type that a factory is given in {@code Stream.<Rule>of(…)}. The tree does not keep it. */
+    private Optional<StaticType> explicitType(Expression.Call call) {
+        Span head = new Span(call.span().start(), call.arguments().get(0).span().start());
+        String code = SourceText.compact(types.member().in().file(), head);
+        int start = code.indexOf(".<");
+        return start < 0
+                ? Optional.empty()
+                : Optional.of(new TypeScope(types.module, types.member())
+                        .resolve(types.callees().receiverType(call)
+                                + code.substring(start + 1, code.lastIndexOf('>') + 1)));
     }
 
     /** Returns the type that a closure returns. */

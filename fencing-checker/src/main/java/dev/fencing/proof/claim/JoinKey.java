@@ -53,7 +53,9 @@ final class JoinKey {
         boolean identifies = candidates.stream().anyMatch(ROW_IDS::contains)
                 || table.declaredKey().stream()
                         .allMatch(column -> joined.contains(column) || isFixed(column, inWrite, inQuery));
-        rejected = identifies ? List.of() : candidates;
+        // A write that compares its key has another fault, even if the origin of that key is unknown.
+        boolean comparesKey = inWrite.stream().map(Equality::column).toList().containsAll(table.declaredKey());
+        rejected = identifies || comparesKey ? List.of() : candidates;
         return identifies;
     }
 

@@ -365,9 +365,7 @@ final class LockedRows {
         if (first.values().isEmpty()) {
             return branches.size() == 1 ? column(first, new Term.Column(List.of(), column)) : Optional.empty();
         }
-        int index = column.matches("\\d{1,4}")
-                ? Integer.parseInt(column) - 1
-                : first.items().stream().map(SelectItem::name).toList().indexOf(Optional.of(column));
+        int index = column.matches("\\d{1,4}") ? Integer.parseInt(column) - 1 : position(first, column);
         List<Origin> origins = new ArrayList<>();
         for (Select select : branches) {
             if (index >= 0
@@ -382,6 +380,13 @@ final class LockedRows {
                         .reduce((one, other) -> new Origin(
                                 one.column(), one.states().or(other.states()), one.row() + other.row(), List.of()))
                 : Optional.empty();
+    }
+
+    /** Libraries fill the field {@code taskId} from the label {@code task_id}, and from {@code taskId} too. */
+    private static int position(Select select, String label) {
+        List<Optional<String>> names =
+                select.items().stream().map(SelectItem::name).toList();
+        return names.indexOf(Optional.of(names.contains(Optional.of(label)) ? label : label.replace("_", "")));
     }
 
     private Optional<Origin> column(Select select, Term.Column column) {

@@ -172,21 +172,21 @@ class ClockInFactory implements Batches {
     public Tasks claim(long id) { calls++; return Tasks.of(id, Util.stamp()); }
 }
 
-// expect: UnfencedClaim
+// expect: UnfencedClaim, EpochNotFromClaim
 class ClockInHelper implements Leases {
     Clock clock;
     private long next() { return clock.millis() + 1; }
     public long claim(long id) { return next(); }
 }
 
-// expect: UnfencedClaim
+// expect: UnfencedClaim, EpochNotFromClaim
 class ClockBehindConversion implements Leases {
     Clock clock;
     private Instant time() { return clock.instant(); }
     public long claim(long id) { return time().toEpochMilli(); }
 }
 
-// expect: UnfencedClaim
+// expect: UnfencedClaim, EpochNotFromClaim
 class DateInHelper implements Leases {
     int calls;
     private long next() { calls++; return new Date().getTime(); }

@@ -147,7 +147,12 @@ final class ClaimSteps {
         KeyNames names = new KeyNames(body);
         List<SqlUse> uses = new ClaimValues(body).executedBy(code);
         int reads = found.reads().size();
-        for (SqlUse use : uses) {
+        // JPQL with a result class is not among those, because it cannot write. It may still read the claimed rows.
+        List<SqlUse> typedQueries = body.executedBy(code).stream()
+                .map(MethodState.Execution::use)
+                .filter(use -> use.language() == Operation.Language.ENTITIES)
+                .toList();
+        for (SqlUse use : uses.isEmpty() ? typedQueries : uses) {
             WriteContext context = ClaimContext.of(body, use, WriteContext.NONE);
             addStatement(
                     call,

@@ -5,6 +5,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.PlainCalls;
 import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.resolve.Member;
@@ -127,7 +128,7 @@ public record Interruptions(TransactionModel model) {
         String type = Exceptions.qualified(model.module(), exception);
         Class<?> ofJdk = Exceptions.inJdk(type);
         return ofJdk == null
-                ? !model.graph().isApplication(type)
+                ? !model.graph().isApplication(type) && !PlainCalls.isNotOfDatabase(type)
                 : Exceptions.GENERAL.contains(type) || ofJdk.getPackageName().equals("java.sql");
     }
 

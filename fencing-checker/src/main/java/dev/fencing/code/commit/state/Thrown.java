@@ -54,7 +54,7 @@ public record Thrown(String type, boolean exact, Source source, boolean unchecke
         List<String> above = Exceptions.hierarchy(module, other);
         boolean mayBeAbove = !isOwn && !Exceptions.hierarchy(module, type).contains(Exceptions.THROWABLE);
         boolean isRuledOutBySource = (source != Source.ANY && isOwn)
-                || (source == Source.DATABASE && PlainCalls.isOfBadValue(Exceptions.qualified(module, other)));
+                || (source == Source.DATABASE && PlainCalls.isNotOfDatabase(Exceptions.qualified(module, other)));
         // A hierarchy that does not reach Throwable has an unknown part.
         boolean mayBeBelow = !exact
                 && !isRuledOutBySource
