@@ -76,6 +76,8 @@ final class GradleBuild {
                 .flatMap(Function.identity())
                 .findFirst()
                 .orElseThrow();
+        boolean lacksRuntime = !dependencies(projects).hasRuntime()
+                && projects.stream().allMatch(each -> each.unresolved().isEmpty());
         return projects.stream()
                 .map(project -> new ModuleConfig(
                         project.name(),
@@ -85,7 +87,9 @@ final class GradleBuild {
                         Set.of(),
                         option("tableGroup").orElse(group(project)).equals(group(project))
                                 ? Role.CHECKED
-                                : Role.LEFT_OUT))
+                                : Role.LEFT_OUT,
+                        false,
+                        lacksRuntime))
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import java.util.Set;
  * @param uses the names of the modules that its main code depends on, directly or not
  * @param usesInTests the names of the modules that only its tests depend on
  * @param lacksModules whether the build may have further modules, which this run does not even read
+ * @param lacksRuntime whether the whole build is selected, and none of its modules has the runtime outside its tests
  */
 public record ModuleConfig(
         String name,
@@ -18,7 +19,8 @@ public record ModuleConfig(
         Set<String> uses,
         Set<String> usesInTests,
         Role role,
-        boolean lacksModules) {
+        boolean lacksModules,
+        boolean lacksRuntime) {
 
     /** Whether a run reports a module's findings. All but skipped modules are judged, so that the verdict is one. */
     public enum Role {
@@ -39,7 +41,7 @@ public record ModuleConfig(
     /** Creates a module of a build whose modules are all known. */
     public ModuleConfig(
             String name, CheckConfig config, String tableGroup, Set<String> uses, Set<String> usesInTests, Role role) {
-        this(name, config, tableGroup, uses, usesInTests, role, false);
+        this(name, config, tableGroup, uses, usesInTests, role, false, false);
     }
 
     /** Returns a module that is a whole build. */
@@ -63,6 +65,6 @@ public record ModuleConfig(
     }
 
     ModuleConfig with(CheckConfig changed, Role as) {
-        return new ModuleConfig(name, changed, tableGroup, uses, usesInTests, as, lacksModules);
+        return new ModuleConfig(name, changed, tableGroup, uses, usesInTests, as, lacksModules, lacksRuntime);
     }
 }

@@ -339,6 +339,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 allowEmpty || layout.isAggregator() || (everywhere && !project.equals(session.getTopLevelProject())),
                 controls(role),
                 FrontEnd.MAVEN);
+        boolean lacksModules = !searchModules || reactor.lacksModules();
         return new ModuleConfig(
                 Reactor.name(project),
                 config,
@@ -346,7 +347,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 used.inMainCode(),
                 used.onlyInTests(),
                 role,
-                !searchModules || reactor.lacksModules());
+                lacksModules,
+                !lacksModules && new DeclaringPlaces(project, session, resolver, reactor).lacksRuntime());
     }
 
     /** Only a module that is checked fails for a wrong severity. */

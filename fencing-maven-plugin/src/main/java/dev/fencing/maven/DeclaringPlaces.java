@@ -99,9 +99,30 @@ final class DeclaringPlaces {
                 List.copyOf(drivers));
     }
 
+    /** Whether all modules are selected, and none has the runtime outside its tests, in any profile. */
+    boolean lacksRuntime() {
+        Map<Reactor, Boolean> known = SessionState.of(session, "runtime", ConcurrentHashMap::new);
+        return known.computeIfAbsent(reactor, key -> isRuntimeMissing());
+    }
+
+    private boolean isRuntimeMissing() {
+        List<MavenProject> all = reactor.modules();
+        return project.getFile() != null
+                && session.getProjects().containsAll(all)
+                && !ModuleDependencies.collect(all, module -> List.of()).hasRuntime()
+                && all.stream()
+                        .map(this::resolve)
+                        .allMatch(result -> result.getCollectionErrors().isEmpty()
+                                && !new Dependencies(List.of(), libraries(result.getDependencies())).hasRuntime());
+    }
+
     /** Returns the libraries on a module's class path. */
     List<Dependencies.Library> libraries(MavenProject module) {
-        return dependencies(module).getResolvedDependencies().stream()
+        return libraries(dependencies(module).getResolvedDependencies());
+    }
+
+    private static List<Dependencies.Library> libraries(List<Dependency> dependencies) {
+        return dependencies.stream()
                 .map(each -> new Dependencies.Library(
                         each.getArtifact().getGroupId(),
                         each.getArtifact().getArtifactId(),

@@ -22,6 +22,7 @@ final class WriteVerdicts {
             Rule.UnverifiableEpoch,
             Rule.UnparsableSql,
             Rule.UnreadInput,
+            Rule.UnproxiedJob,
             Rule.MutableFencedEntity);
 
     /** A status with its reason. */

@@ -10,11 +10,13 @@ import dev.fencing.code.checks.Focus;
 import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.checks.guards.MarkedSessions;
 import dev.fencing.code.checks.jobs.JobEffects;
+import dev.fencing.code.checks.jobs.UnleasedJobs;
 import dev.fencing.code.counters.CounterCheck;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.declarations.FencedWriteTables;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
+import dev.fencing.code.execution.RuntimePresence;
 import dev.fencing.code.mappers.MappedQueries;
 import dev.fencing.code.mappers.MappedRelations;
 import dev.fencing.code.mappers.MapperMethods;
@@ -302,6 +304,11 @@ public final class JavaSources {
                 new CheckResult(found.findings(), List.of()), found.workers(), Set.of(), (path, member) -> List.of());
     }
 
+    /** Lists the writes of the jobs that the last {@link #check} has found without a lease as rejected. */
+    public CheckResult withUnleasedJobs(CheckResult result) {
+        return new CheckResult(result.findings(), UnleasedJobs.of(index()).correct(result.sites()));
+    }
+
     /** Returns what the code around some writes tells the guards. */
     public UnmarkedWriters sessions(List<WriteSite> writes) {
         return new MarkedSessions(index(), writes);
@@ -343,6 +350,11 @@ public final class JavaSources {
             ConfiguredModule.configureDynamicPools(
                     index(), primary.stream().flatMap(List::stream).toList());
         }
+    }
+
+    /** Tells the analysis whether the build is known to lack the runtime. */
+    public void configureRuntime(boolean isMissing) {
+        new RuntimePresence(isMissing).applyTo(index());
     }
 
     /** Returns the warnings about declarations on classes whose own table is not certain. */

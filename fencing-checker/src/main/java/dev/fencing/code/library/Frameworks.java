@@ -32,6 +32,11 @@ public final class Frameworks {
 
     private Frameworks() {}
 
+    /** Whether a class with this annotation, given by its simple name, starts a Spring Boot application. */
+    public static boolean startsBoot(String annotation) {
+        return annotation.equals("SpringBootApplication") || annotation.equals("EnableAutoConfiguration");
+    }
+
     /** Whether a qualified name belongs to a container that creates beans without Spring. */
     public static boolean isOtherContainer(String name) {
         return OTHER_CONTAINER.matcher(name).matches();

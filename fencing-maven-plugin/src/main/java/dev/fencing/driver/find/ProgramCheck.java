@@ -288,7 +288,9 @@ public final class ProgramCheck {
                                 .toList(),
                         declarations,
                         sources);
-        stages.apply(java.result().and(counters.result()).and(refused)).forEach((module, result) -> {
+        // This moves some writes, so it comes after the guards have judged the code around them.
+        CheckResult listed = sources.withUnleasedJobs(java.result());
+        stages.apply(listed.and(counters.result()).and(refused)).forEach((module, result) -> {
             Set<String> paths = module.sourcePaths();
             List<EntryPoint> entryPoints = Stream.concat(java.entryPoints().stream(), counters.entryPoints().stream())
                     .filter(each -> paths.contains(each.path()))

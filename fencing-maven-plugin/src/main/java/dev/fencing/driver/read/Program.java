@@ -147,6 +147,7 @@ public final class Program implements AutoCloseable {
                     trees);
             sources.configureNames(names.prefixes(), names::isInSchema);
             sources.disableOpenInView(this::disablesOpenInView);
+            sources.configureRuntime(own.get(0).module().lacksRuntime());
             sources.configureDynamicPools(read.stream()
                     .flatMap(each -> each.inputs().names().primaryPools().stream())
                     .toList());

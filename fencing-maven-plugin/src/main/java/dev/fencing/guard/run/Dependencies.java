@@ -91,6 +91,11 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
         return !databases(all().filter(library -> !library.testOnly())).isEmpty();
     }
 
+    public boolean hasRuntime() {
+        return all().anyMatch(
+                        library -> !library.testOnly() && library.artifactId().equals("fencing-runtime-core"));
+    }
+
     public boolean usesFlyway() {
         return all().anyMatch(library -> library.groupId().equals("org.flywaydb"));
     }

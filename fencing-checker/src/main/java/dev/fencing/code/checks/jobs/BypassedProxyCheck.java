@@ -118,7 +118,14 @@ final class BypassedProxyCheck {
         }
         // The warning for one job must not hide the error for another in the same file.
         if (isNew || isError) {
-            report(place.member(), place.at().span(), isError ? paths.tables(job) : Set.of(), message, fix, findings);
+            report(
+                    job,
+                    place.member(),
+                    place.at().span(),
+                    isError ? paths.tables(job) : Set.of(),
+                    message,
+                    fix,
+                    findings);
         }
     }
 
@@ -129,7 +136,14 @@ final class BypassedProxyCheck {
             String fix =
                     "Give the SchedulerFactoryBean Spring's own factory, with setJobFactory(new SpringBeanJobFactory())."
                             + " Or move the @FencedJob to another bean, and call it from here.";
-            report(job, annotation.span(), found.isCertain() ? paths.tables(job) : Set.of(), message, fix, findings);
+            report(
+                    job,
+                    job,
+                    annotation.span(),
+                    found.isCertain() ? paths.tables(job) : Set.of(),
+                    message,
+                    fix,
+                    findings);
         });
     }
 
@@ -142,7 +156,7 @@ final class BypassedProxyCheck {
                 String message = PathMessages.name(site.caller())
                         + " bypasses the proxy of this @FencedJob, which then runs without its lease";
                 String fix = "Move the job to another bean, and call it from here.";
-                report(job, annotation.span(), paths.tables(job), message, fix, findings);
+                report(job, job, annotation.span(), paths.tables(job), message, fix, findings);
                 return;
             }
         }
@@ -167,11 +181,22 @@ final class BypassedProxyCheck {
                 : Trees.isItself(origin)
                         ? "Move the job to another bean, and call it there."
                         : "Inject the bean instead of creating it with new.";
-        report(member, call.span(), fenced ? Set.of() : paths.tables(job), message, fix, findings);
+        if (fenced) {
+            new JobProblem(member, Rule.UnproxiedJob, call.span(), message, fix).report(Set.of(), "", findings);
+        } else {
+            report(job, member, call.span(), paths.tables(job), message, fix, findings);
+        }
     }
 
-    private static void report(
-            Member member, Span at, Set<FencedTable> tables, String message, String fix, FileFindings findings) {
+    private void report(
+            Member job,
+            Member member,
+            Span at,
+            Set<FencedTable> tables,
+            String message,
+            String fix,
+            FileFindings findings) {
         new JobProblem(member, Rule.UnproxiedJob, at, message, fix).report(tables, " and may write", findings);
+        UnleasedJobs.of(graph.module()).add(job, member, at, tables.isEmpty() ? Rule.UnproxiedJob : Rule.UnfencedWrite);
     }
 }

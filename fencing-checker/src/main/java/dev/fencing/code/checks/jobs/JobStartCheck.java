@@ -15,6 +15,7 @@ import dev.fencing.code.execution.JobStarts.Opener;
 import dev.fencing.code.execution.JobStarts.Start;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
+import dev.fencing.code.execution.RuntimePresence;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ThreadTransactions;
@@ -27,6 +28,7 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
@@ -92,6 +94,7 @@ public final class JobStartCheck {
         }
         for (Member member : isNeeded ? graph.members(file) : List.<Member>of()) {
             jobs.annotation(member).ifPresent(annotation -> checkProxy(member, annotation, findings));
+            checkRuntime(member, findings);
             proxies.check(member, findings);
             JobSettings.of(graph, member).ifPresent(job -> checkDeclaration(job, findings));
 
@@ -125,6 +128,9 @@ public final class JobStartCheck {
             JobProblem problem = new JobProblem(member, Rule.InvalidJob, job.span(), message, refusal.fix());
             problem.report(
                     refusal.isCertain() ? tables : Set.of(), ". It is therefore no valid job, but writes", findings);
+            if (refusal.isCertain()) {
+                UnleasedJobs.of(graph.module()).add(member, member, job.span(), Rule.UnfencedWrite);
+            }
         });
     }
 
@@ -136,6 +142,24 @@ public final class JobStartCheck {
                         .filter(table -> named.isEmpty() || named.stream().anyMatch(table.name()::matches)))
                 .filter(FencedTable::hasEpochColumn)
                 .collect(Collectors.toSet());
+    }
+
+    private void checkRuntime(Member job, FileFindings findings) {
+        if (!job.hasBody()
+                || !jobs.isJob(job)
+                || !RuntimePresence.of(graph.module()).isMissingFor(graph.module(), job)) {
+            return;
+        }
+        Span at = jobs.annotation(job)
+                .filter(job.method().annotations()::contains)
+                .map(Annotation::span)
+                .orElse(job.method().span());
+        String message = "The @FencedJob " + PathMessages.name(job)
+                + " takes no lease, because no module has the runtime outside its tests.";
+        String fix = "Add the dependency dev.fencing:fencing-runtime-core to the application.";
+        findings.put(
+                new Problem(Rule.UnfencedWrite, at, message, fix).in(job.in().file()));
+        UnleasedJobs.of(graph.module()).add(job, job, at, Rule.UnfencedWrite);
     }
 
     private void checkProxy(Member job, Annotation annotation, FileFindings findings) {

@@ -1,0 +1,79 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Remembers the jobs that were found to run without their lease. Paths end at a {@code @FencedJob}, so its writes are
+ * first listed as fenced, and can be corrected only when all files have been checked.
+ */
+public final class UnleasedJobs {
+
+    /** The place and the rule of the finding that says so. */
+    private record Cause(String path, int start, Rule rule) {}
+
+    private final CallGraph graph;
+    private final Map<Member, Cause> causes = new LinkedHashMap<>();
+
+    private UnleasedJobs(ProgramIndex module) {
+        this.graph = CallGraph.of(module);
+    }
+
+    public static UnleasedJobs of(ProgramIndex module) {
+        return module.shared(UnleasedJobs.class, UnleasedJobs::new);
+    }
+
+    void add(Member job, Member reportedIn, Span at, Rule rule) {
+        Cause cause = new Cause(reportedIn.in().file().path(), at.start(), rule);
+        causes.merge(job, cause, (one, other) -> one.rule() == Rule.UnfencedWrite ? one : other);
+    }
+
+    /** Lists the writes of those jobs where they are reported, like those of any other rejected path. */
+    public List<WriteSite> correct(List<WriteSite> sites) {
+        Map<Member, Cause> below = new LinkedHashMap<>();
+        causes.forEach((job, cause) -> inLeaseOf(job).forEach(each -> below.putIfAbsent(each, cause)));
+        return sites.stream()
+                .map(site -> site.cover() != WriteSite.Cover.JOB
+                        ? site
+                        : below.entrySet().stream()
+                                .filter(each -> contains(each.getKey(), site))
+                                .findFirst()
+                                .map(each -> rejected(site, each.getValue()))
+                                .orElse(site))
+                .toList();
+    }
+
+    private Set<Member> inLeaseOf(Member job) {
+        return Worklist.closure(
+                List.of(job),
+                member -> Links.of(graph).from(member).stream()
+                        .map(Links.Link::callee)
+                        .filter(each -> !EntryPoints.of(graph).isJob(each)));
+    }
+
+    private static boolean contains(Member member, WriteSite site) {
+        return member.in().file().path().equals(site.path())
+                && member.method().span().contains(new Span(site.start(), site.start()));
+    }
+
+    private static WriteSite rejected(WriteSite site, Cause cause) {
+        return new WriteSite(
+                site.table(),
+                site.kind(),
+                cause.path(),
+                cause.start(),
+                WriteSite.Status.VIOLATING,
+                cause.rule().id());
+    }
+}

@@ -1,0 +1,91 @@
+package dev.fencing.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fencing.driver.ModuleConfig.Role;
+import dev.fencing.report.Report;
+import dev.fencing.rule.WriteSite.Status;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The write of a {@code @FencedJob} counts as fenced only if that job takes its lease on every path. */
+final class UnleasedJobsTest {
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void writeJob() throws IOException {
+        write("Store", """
+                @Service @FencedTable(value = "parcel", fence = Fence.TRANSACTION) class Store {
+                    JdbcTemplate jdbc;
+                    void purge() { jdbc.update("DELETE FROM parcel"); }
+                }""");
+        write(
+                "Purge",
+                "@Service class Purge { Store store; @FencedJob(\"purge\") public void run() { store.purge(); } }");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            purge.run();       | FENCED
+            new Purge().run(); | VIOLATING
+            """)
+    void aCallWithoutTheProxyIsAPathToo(String call, Status status) throws IOException {
+        write("Timer", "@Service class Timer { Purge purge; @Scheduled public void tick() { " + call + " } }");
+
+        assertThat(check(false).sites())
+                .extracting(each -> each.site().status())
+                .containsExactly(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"@SpringBootApplication", "@EnableAutoConfiguration"})
+    void anApplicationNeedsTheRuntime(String annotation) throws IOException {
+        write("Shop", annotation + " class Shop {}");
+        assertThat(check(false).findings()).isEmpty();
+
+        Report report = check(true);
+
+        assertThat(report.errors()).isEqualTo(1);
+        assertThat(report.findings().get(0).finding().fix().text()).contains("fencing-runtime-core");
+        assertThat(report.sites()).extracting(each -> each.site().status()).containsExactly(Status.VIOLATING);
+    }
+
+    @Test
+    void anInvalidJobFencesNothing() throws IOException {
+        write("Purge", "@Service class Purge { Store store; @FencedJob(\"\") public void run() { store.purge(); } }");
+
+        assertThat(check(false).sites())
+                .extracting(each -> each.site().status())
+                .containsExactly(Status.VIOLATING);
+    }
+
+    @Test
+    void aLibraryNeedsNone() throws IOException {
+        write("Note", "/** For a @SpringBootApplication. */ class Note {}");
+
+        assertThat(check(true).sites()).extracting(each -> each.site().status()).containsExactly(Status.FENCED);
+    }
+
+    private Report check(boolean lacksRuntime) {
+        CheckConfig config = CheckConfig.in(folder).withSources(".");
+        ModuleConfig module =
+                new ModuleConfig("app", config, "", Set.of(), Set.of(), Role.CHECKED, false, lacksRuntime);
+        return BuildRun.of(List.of(module), line -> {}).report("app");
+    }
+
+    private void write(String name, String code) throws IOException {
+        Files.writeString(
+                folder.resolve(name + ".java"),
+                "import dev.fencing.annotations.*; import org.springframework.jdbc.core.JdbcTemplate;\n" + code);
+    }
+}
