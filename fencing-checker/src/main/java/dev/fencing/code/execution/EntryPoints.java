@@ -8,17 +8,21 @@ import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.SqlProviders;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.scope.SourceText;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import java.util.HashMap;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides where paths of calls begin. A method that nothing is known to call is an entry point too, so a framework that
@@ -178,7 +183,10 @@ public final class EntryPoints {
 
     private Optional<Start> find(Member member) {
         Optional<JobCode.Kind> kind = JobCode.of(module).calledAs(member);
-        if (!member.hasBody()) {
+        boolean isInvoked = NamedMethods.of(graph).isInvoked(member);
+        if (isInvoked && isDeclaration(member)) {
+            return Optional.of(Start.UNKNOWN);
+        } else if (!member.hasBody()) {
             // A declaration that takes a claim must check it, unless a job is known to call it.
             return isDeclaration(member) || isCalled(member) ? Optional.empty() : Optional.of(Start.CLAIMED);
         } else if (isDeclaration(member)) {
@@ -191,7 +199,9 @@ public final class EntryPoints {
             boolean launched = kind.get() == JobCode.Kind.STEP && !stepsLeaveThread && isCalled(member);
             return launched ? Optional.empty() : kind.map(Start::of);
         }
-        Optional<Start> start = frameworks.isListener(member) ? ofListener(member) : byFramework(member);
+        Optional<Start> start = isInvoked
+                ? Optional.of(Start.UNKNOWN)
+                : frameworks.isListener(member) ? ofListener(member) : byFramework(member);
         return start.or(() -> isCalled(member) ? Optional.empty() : Optional.of(ofUncalled(member)))
                 .map(each -> JobCode.of(module).optsOut(member) && !roles.isJob(member) ? Start.NON_JOB : each);
     }
@@ -207,7 +217,8 @@ public final class EntryPoints {
                     RequestHandlers.isPartOfRequest(module.resultOf(member))
                             ? Start.REQUEST
                             : roles.nonJobTables(member).isEmpty() ? Start.UNKNOWN : Start.NON_JOB);
-        } else if (annotations.stream().anyMatch(BackgroundWork::suggestsEntryPoint)) {
+        } else if (annotations.stream().anyMatch(BackgroundWork::suggestsEntryPoint)
+                && (hasLikelyTrigger(member) || !isCalled(member))) {
             return Optional.of(Start.UNKNOWN);
         }
         // A framework can find a bean, but a plain task runs only where the sources hand it over.
@@ -261,10 +272,43 @@ public final class EntryPoints {
     }
 
     /** An annotation of a library may be that of a scheduler, which the annotation of the class does not cover. */
-    boolean hasUnknownAnnotation(Member member) {
+    private boolean hasUnknownAnnotation(Member member) {
+        return unknownAnnotations(member).findAny().isPresent();
+    }
+
+    /** Whether a method has such an annotation, and a framework can read it. */
+    boolean hasPossibleTrigger(Member member) {
+        return unknownAnnotations(member).anyMatch(each -> existsAtRunTime(member.in(), each));
+    }
+
+    private Stream<Annotation> unknownAnnotations(Member member) {
         return member.method().annotations().stream()
-                .anyMatch(each -> !BackgroundWork.isInert(Names.simple(each.type()))
+                .filter(each -> !BackgroundWork.isInert(Names.simple(each.type()))
                         && !graph.isApplication(module.qualified(each.type(), member.in())));
+    }
+
+    private boolean hasLikelyTrigger(Member member) {
+        return graph.withOverridden(member)
+                .flatMap(method -> method.method().annotations().stream()
+                        .filter(each -> existsAtRunTime(method.in(), each))
+                        .flatMap(each -> graph.withMetaAnnotations(method.in(), each)))
+                .anyMatch(each -> BackgroundWork.suggestsEntryPoint(Names.simple(each.type())));
+    }
+
+    /** An annotation whose declaration is out of view may exist, and so does one of Kotlin by default. */
+    private boolean existsAtRunTime(Known in, Annotation annotation) {
+        String type = module.qualified(annotation.type(), in);
+        if (type.startsWith("dev.fencing.")) {
+            // The runtime reads these from the class files.
+            return true;
+        }
+        return module.signature(type)
+                .map(declared -> declared.type().annotations().stream()
+                        .filter(each -> each.is("Retention"))
+                        .findFirst()
+                        .map(each -> Attribute.constants(each, "value").contains("RUNTIME"))
+                        .orElse(declared.file().isKotlin()))
+                .orElse(!LibraryTypes.isOfLombok(type));
     }
 
     /** The methods of an entity or a repository are called by the application, even if a library declares them. */

@@ -4,7 +4,6 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.HandlerNames;
-import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -52,7 +51,8 @@ public final class Handlers {
                 .flatMap(each -> names(each.in(), each.method().annotations()))
                 .toList());
         // A timer or a listener may have a mapping too.
-        if (annotations.stream().map(Names::simple).anyMatch(Handlers::suggestsOtherCaller)) {
+        if (annotations.stream().map(Names::simple).anyMatch(BackgroundWork::isTrigger)
+                || NamedMethods.of(graph).isInvoked(member)) {
             return false;
         }
         // A library calls this override. Only a request shows that it does not do so for a job, as for run().
@@ -65,15 +65,6 @@ public final class Handlers {
         return annotations.stream().anyMatch(HandlerNames::handlesInAnyClass)
                 || (annotations.stream().anyMatch(HandlerNames::handlesInController)
                         && isController(member.className()));
-    }
-
-    private static boolean suggestsOtherCaller(String name) {
-        return !RequestHandlers.isHandler(name)
-                && !name.equals("NonJobWriter")
-                && (BackgroundWork.isSchedule(name)
-                        || BackgroundWork.isListener(name)
-                        || BackgroundWork.isShutdown(name)
-                        || BackgroundWork.suggestsEntryPoint(name));
     }
 
     /** A controller may inherit its annotation, or its handlers. */

@@ -10,6 +10,7 @@ import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.resolve.Delegates;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
@@ -21,6 +22,7 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Callees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -206,7 +208,7 @@ public final class Links {
     }
 
     private Stream<Link> called(TypedBody body, Expression.Call call) {
-        return inAnyApplication(body, call)
+        return Stream.concat(inAnyApplication(body, call), delegated(body, call))
                 .filter(link ->
                         module.runTogether(link.caller().in(), link.callee().in()));
     }
@@ -237,6 +239,31 @@ public final class Links {
         }
         return Stream.concat(frameworks.injected(body, call), namesakes(body, call))
                 .map(callee -> link(body, call, callee, Placement.INLINE, false));
+    }
+
+    /** Returns the edges through the methods that Lombok's {@code @Delegate} generates. */
+    private Stream<Link> delegated(TypedBody body, Expression.Call call) {
+        Delegates delegates = Delegates.of(module);
+        if (!delegates.areUsed() || call.name().equals(BodySyntax.CONSTRUCTOR)) {
+            return Stream.empty();
+        }
+        Callees callees = body.types().callees();
+        List<Link> found = new ArrayList<>();
+        for (String facade : graph.withSubtypes(body.owner(call)).toList()) {
+            if (graph.declared(facade, call.name()).stream().anyMatch(each -> callees.fits(call, each))) {
+                continue;
+            }
+            Placement place = placements.isAsynchronous(facade) ? Placement.ELSEWHERE : Placement.INLINE;
+            delegates
+                    .in(facade, call.name())
+                    .flatMap(delegate -> callees.candidates(call, delegate.name(), call.name()).stream()
+                            .flatMap(method -> graph.withSubtypes(delegate.name())
+                                    .flatMap(type -> graph.selected(type, method).stream())))
+                    .filter(callee ->
+                            place != Placement.INLINE || !body.targets(call).contains(callee))
+                    .forEach(callee -> found.add(link(body, call, callee, place, true)));
+        }
+        return found.stream().distinct();
     }
 
     /** After the commit, the publisher's job still runs, but its non-job writer may have returned. */

@@ -169,14 +169,19 @@ public final class Placements {
     /** Returns the asynchronous classes whose objects have a method, and no override of it. */
     private List<String> asyncHeirs(Member method) {
         return graph.withSubtypes(method.className())
-                .filter(heir -> graph.applicationTypes(heir)
-                        .flatMap(in -> graph.withMetaAnnotations(in, in.type().annotations()))
-                        .anyMatch(each -> each.is("Async")))
+                .filter(this::isAsynchronous)
                 .filter(heir -> !isOnlyBase(heir))
                 .filter(heir -> !method.hasBody()
                         || graph.selected(heir, graph.module().methods().callee(method))
                                 .contains(method))
                 .toList();
+    }
+
+    /** Whether a class has or inherits {@code @Async}. */
+    boolean isAsynchronous(String type) {
+        return graph.applicationTypes(type)
+                .flatMap(in -> graph.withMetaAnnotations(in, in.type().annotations()))
+                .anyMatch(each -> each.is("Async"));
     }
 
     private boolean isOnlyBase(String type) {

@@ -2,9 +2,12 @@ package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.PlatformClasses;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -12,6 +15,7 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,19 +30,52 @@ import java.util.stream.Stream;
  */
 public record SecondCallers(CallGraph graph) {
 
-    public boolean mayCall(Member member) {
+    /** Whether a framework is known or likely to call a method. */
+    public boolean areLikely(Member member) {
         if (!member.hasBody() || member.isConstructor()) {
             return false;
         }
         return hasCallbackAnnotation(member)
-                || implementsLibrary(member)
+                || implementsLibrary(member, type -> !isOfRepository(member, type))
                 || graph.overridden(member).anyMatch(this::redeclaresLibrary)
                 || isNamedInAnnotation(member);
     }
 
+    /** Whether there is a weaker sign of that. */
+    public boolean arePossible(Member member) {
+        if (!member.hasBody() || member.isConstructor()) {
+            return false;
+        }
+        // Most unknown annotations only wrap a call. One may start a call on a method that fits a timer.
+        boolean fitsTimer =
+                member.method().isVoid() && member.method().parameters().isEmpty();
+        return (fitsTimer && EntryPoints.of(graph).hasPossibleTrigger(member))
+                || NamedMethods.of(graph).mayBeInvoked(member);
+    }
+
+    /**
+     * Returns the calls of a repository's inherited writes, if a member overrides another of its methods. One of them
+     * may call the other, as {@code saveOrUpdate} calls {@code updateById}.
+     */
+    public Stream<Mention> throughRepository(Member member) {
+        if (!graph.module().hasSupertype(member.className(), Libraries::isRepository) || !overridesLibrary(member)) {
+            return Stream.empty();
+        }
+        return graph.calling(name -> !Libraries.ALL.sinksNamed(name).isEmpty())
+                .map(graph::body)
+                .flatMap(body -> body.syntax().calls().stream()
+                        .filter(call -> body.operations(call).stream().anyMatch(Operation::isSink)
+                                && body.targetsWithBody(call).isEmpty()
+                                && !call.name().equals(member.method().name())
+                                && graph.module().areRelated(body.owner(call), member.className())
+                                && body.fitsTypeArguments(body.receiver(call)).test(member))
+                        .map(call -> new Mention(body.member(), call)));
+    }
+
     /** Whether a method overrides that of a library, with or without {@code @Override}. */
     public boolean overridesLibrary(Member member) {
-        return !member.isConstructor() && (Links.of(graph).overridesLibrary(member) || implementsLibrary(member));
+        return !member.isConstructor()
+                && (Links.of(graph).overridesLibrary(member) || implementsLibrary(member, type -> true));
     }
 
     private boolean hasCallbackAnnotation(Member member) {
@@ -46,43 +83,55 @@ public record SecondCallers(CallGraph graph) {
                 .anyMatch(each -> BackgroundWork.isFallback(each) || ManagedEntities.isWriteCallback(each))) {
             return true;
         }
-        // Most unknown annotations only wrap a call. One may start a call on advice, or on a method that fits a timer.
-        boolean mayStart =
-                (member.method().isVoid() && member.method().parameters().isEmpty())
-                        || Names.hasAnnotation(member.in().type().annotations(), "Aspect"::equals);
-        return mayStart && EntryPoints.of(graph).hasUnknownAnnotation(member);
+        return Names.hasAnnotation(member.in().type().annotations(), "Aspect"::equals)
+                && EntryPoints.of(graph).hasPossibleTrigger(member);
+    }
+
+    /** The application calls the methods that a class has from a repository, but not those of its other interfaces. */
+    private boolean isOfRepository(Member member, String supertype) {
+        return graph.module()
+                .hasSupertype(
+                        member.className(),
+                        each -> Libraries.isRepository(each) && graph.module().isSubtype(each, supertype));
     }
 
     /** An override is known as one even without {@code @Override}, if its library is in view. */
-    private boolean implementsLibrary(Member member) {
+    private boolean implementsLibrary(Member member, Predicate<String> types) {
         // An interface that extends a library's may declare an overload, such as save(Form) beside save(T).
         boolean mayBeOverload = !member.method().parameters().isEmpty()
-                && graph.overridden(member).flatMap(this::namesakes).findAny().isPresent();
-        return namesakes(member).anyMatch(parameters -> !mayBeOverload || mayHave(member, parameters));
+                && graph.overridden(member)
+                        .flatMap(each -> namesakes(each, types))
+                        .findAny()
+                        .isPresent();
+        return namesakes(member, types).anyMatch(parameters -> !mayBeOverload || mayHave(member, parameters));
     }
 
     /** If the library is out of view, only {@code @Override} shows that an own supertype repeats its method. */
     private boolean redeclaresLibrary(Member inherited) {
         return Trees.hasAnnotation(inherited.method().annotations(), "Override")
-                && graph.overridden(inherited).findAny().isEmpty();
+                && graph.overridden(inherited).findAny().isEmpty()
+                && !libraryTypes(inherited).allMatch(type -> isOfRepository(inherited, type));
+    }
+
+    private Stream<String> libraryTypes(Member member) {
+        return graph.module().withSupertypes(member.className()).stream()
+                .filter(type -> !graph.isApplication(type) && !type.equals(Names.OBJECT));
     }
 
     /** Returns the erased parameters of each method with the name of a member in its supertypes from libraries. */
-    private Stream<List<StaticType>> namesakes(Member member) {
+    private Stream<List<StaticType>> namesakes(Member member, Predicate<String> types) {
         ProgramIndex module = graph.module();
         String name = member.method().name();
-        return module.withSupertypes(member.className()).stream()
-                .filter(type -> !graph.isApplication(type) && !type.equals(Names.OBJECT))
-                .flatMap(type -> {
-                    // The JDK is known even without a class path, where the types of java.lang are unqualified.
-                    List<List<StaticType>> inJdk =
-                            PlatformClasses.parameters(type.contains(".") ? type : "java.lang." + type, name);
-                    if (!inJdk.isEmpty()) {
-                        return inJdk.stream();
-                    }
-                    int count = member.method().parameters().size();
-                    return module.outside().methods(type, name, count).stream().map(module.methods()::parameters);
-                });
+        return libraryTypes(member).filter(types).flatMap(type -> {
+            // The JDK is known even without a class path, where the types of java.lang are unqualified.
+            List<List<StaticType>> inJdk =
+                    PlatformClasses.parameters(type.contains(".") ? type : "java.lang." + type, name);
+            if (!inJdk.isEmpty()) {
+                return inJdk.stream();
+            }
+            int count = member.method().parameters().size();
+            return module.outside().methods(type, name, count).stream().map(module.methods()::parameters);
+        });
     }
 
     private boolean mayHave(Member member, List<StaticType> erased) {

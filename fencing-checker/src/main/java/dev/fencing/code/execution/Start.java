@@ -30,6 +30,8 @@ public enum Start {
     ESCAPED,
     /** The callback of {@code CurrentJob.runUnfenced}. */
     UNFENCED,
+    /** A method that a request calls, and that only a weak sign shows to have another caller. */
+    POSSIBLE,
     UNKNOWN;
 
     /** Returns the start of job code that has no fenced job around it. */
@@ -52,7 +54,7 @@ public enum Start {
     public boolean isBackground() {
         return switch (this) {
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN, CLAIMED, UNPROXIED, ESCAPED, UNFENCED -> true;
-            case JOB, ASSUMED, UNCALLED, NON_JOB, REQUEST, HANDLER, EVENT, UNKNOWN -> false;
+            case JOB, ASSUMED, UNCALLED, NON_JOB, REQUEST, HANDLER, EVENT, POSSIBLE, UNKNOWN -> false;
         };
     }
 }

@@ -22,6 +22,9 @@ public final class BackgroundWork {
     private static final Pattern LISTENER = Pattern.compile(
             "(?:Kafka|Rabbit|Jms|Sqs|Stream|(?:Reactive)?Pulsar)(?:Listeners?|Handler)|DltHandler|PulsarReader|Incoming");
 
+    private static final Pattern OTHER_TRIGGER = Pattern.compile(
+            "ServiceActivator|InboundChannelAdapter|Consume|ConsumeEvent|Subscribe|(?:Event|Command)Handler|PostLoad");
+
     private static final Pattern CALLED_BY_FRAMEWORK = Pattern.compile(
             "\\w*(?:Job|Task|Cron|Schedul|Listener|Consume|Subscribe|Handler|Trigger|Worker|Activator)\\w*|PostLoad");
 
@@ -165,6 +168,15 @@ public final class BackgroundWork {
     /** Whether a method with this annotation runs when the application stops, to finish what is left. */
     public static boolean isShutdown(String annotation) {
         return annotation.equals("PreDestroy");
+    }
+
+    /** Whether a framework is known to call a method with this annotation for something other than a request. */
+    public static boolean isTrigger(String annotation) {
+        return isSchedule(annotation)
+                || isListener(annotation)
+                || ThreadTransactions.isEventListener(annotation)
+                || ThreadTransactions.isLifecycleCallback(annotation)
+                || OTHER_TRIGGER.matcher(annotation).matches();
     }
 
     /** Whether the name of an annotation suggests that some framework calls the method, even if the sources do too. */

@@ -208,6 +208,11 @@ public final class LibraryTypes {
                 : SpringData.removes(method) || SpringData.writes(method);
     }
 
+    /** Whether an annotation is Lombok's, none of which exists at run time. */
+    public static boolean isOfLombok(String annotation) {
+        return annotation.startsWith("lombok.");
+    }
+
     /** Whether one of the annotations of a class makes its fields final, as Lombok's {@code @Value} does. */
     public static boolean hasFinalFields(Stream<String> annotations) {
         return annotations.anyMatch(Set.of("Value", "lombok.Value")::contains);

@@ -89,7 +89,7 @@ public final class Paths {
     private final Function<Member, List<PathWrite>> writes;
     private final Allowances allows;
     private final ClaimChecks checks;
-    private final Map<Member, Boolean> withSecondCaller = new HashMap<>();
+    private final Map<Member, Optional<Start>> secondCallers = new HashMap<>();
     private final Map<Member, Boolean> belowCheck = new HashMap<>();
     private final Map<PathStep.Key, List<ReachedWrite>> below = new HashMap<>();
     private final Fixpoint<Member, Reach> reached = new Fixpoint<>(this::leftToCallers);
@@ -244,16 +244,34 @@ public final class Paths {
         }
         return EntryPoints.of(graph)
                 .of(member)
-                .or(() -> isHiddenByRequest(member, reach) ? Optional.of(Start.UNKNOWN) : Optional.empty())
-                .map(start -> start == Start.UNKNOWN && writers.coverEveryHeir(member, reach) ? Start.NON_JOB : start);
+                .or(() -> hiddenByRequest(member, reach))
+                .map(start ->
+                        (start == Start.UNKNOWN || start == Start.POSSIBLE) && writers.coverEveryHeir(member, reach)
+                                ? Start.NON_JOB
+                                : start);
     }
 
-    /** Whether an accepted request is a known caller of a method, which a framework may call for a job as well. */
-    private boolean isHiddenByRequest(Member member, Reach reach) {
-        return reach.table().requestsMayWrite()
-                && !reach.isCovered()
-                && withSecondCaller.computeIfAbsent(member, new SecondCallers(graph)::mayCall)
-                && contexts.of(member).stream().anyMatch(Contexts.Context::inRequest);
+    /** An accepted request may be the only known caller of a method, which a framework calls for a job as well. */
+    private Optional<Start> hiddenByRequest(Member member, Reach reach) {
+        if (!reach.table().requestsMayWrite() || reach.isCovered()) {
+            return Optional.empty();
+        }
+        Optional<Start> start = secondCallers.computeIfAbsent(member, this::ofSecondCaller);
+        return start.isPresent() && contexts.of(member).stream().anyMatch(Contexts.Context::inRequest)
+                ? start
+                : Optional.empty();
+    }
+
+    private Optional<Start> ofSecondCaller(Member member) {
+        SecondCallers callers = new SecondCallers(graph);
+        if (callers.areLikely(member)) {
+            return Optional.of(Start.UNKNOWN);
+        }
+        boolean isPossible = callers.arePossible(member)
+                || callers.throughRepository(member)
+                        .flatMap(call -> contexts.at(call.member(), call.at()).stream())
+                        .anyMatch(each -> !each.isFenced() && !each.inRequest());
+        return isPossible ? Optional.of(Start.POSSIBLE) : Optional.empty();
     }
 
     private List<PathStep> find(Member member) {

@@ -80,6 +80,7 @@ public record Reach(
             case NON_JOB, REQUEST, EVENT -> acceptedIf(isCovered());
             case SHUTDOWN -> acceptedIf(isCovered() && table.hasEpochColumn());
             case UNKNOWN -> isCovered() && !table.hasEpochColumn() ? Verdict.UNKNOWN : acceptedIf(isCovered());
+            case POSSIBLE -> Verdict.UNKNOWN;
             case UNCALLED -> fenced && !table.hasEpochColumn() ? Verdict.UNKNOWN : Verdict.REJECTED;
             case SCHEDULED, LISTENER, STEP, LOOP, CLAIMED, UNPROXIED, ESCAPED, UNFENCED -> Verdict.REJECTED;
         };

@@ -7,6 +7,7 @@ import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.NonSqlMethods;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.resolve.Delegates;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
@@ -154,7 +155,9 @@ public final class Callees {
     }
 
     private List<Callee> named(Expression.Call call, String owner, String name) {
-        List<String> hierarchy = module.withSupertypes(owner);
+        List<String> hierarchy = name.equals(BodySyntax.CONSTRUCTOR)
+                ? module.withSupertypes(owner)
+                : Delegates.of(module).withSupertypes(owner);
         List<Callee> all = types.syntax().isReference(call)
                 ? module.methods().named(hierarchy, name)
                 : module.methods().named(hierarchy, name, call.arguments().size());
@@ -339,7 +342,7 @@ public final class Callees {
     }
 
     private List<Operation> listed(String owner, String name) {
-        for (String type : module.withSupertypes(owner)) {
+        for (String type : Delegates.of(module).withSupertypes(owner)) {
             List<Operation> found = Libraries.ALL.operations(type, name);
             if (!found.isEmpty()) {
                 return found;

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Delegates;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
@@ -20,6 +21,10 @@ public record Repositories(ProgramIndex module) {
     /** Returns the entity of a repository, which may be a type variable. */
     public Optional<StaticType> entity(StaticType repository) {
         return declaredEntity(repository)
+                .or(() -> Delegates.of(module)
+                        .in(repository.name())
+                        .flatMap(each -> declaredEntity(each).stream())
+                        .findFirst())
                 .or(() -> assumedEntity(repository))
                 .filter(any -> !isOfOtherStore(repository.name()));
     }
@@ -82,7 +87,7 @@ public record Repositories(ProgramIndex module) {
 
     /** Returns the library type whose methods a repository is assumed to have. */
     Optional<String> base(String type) {
-        return module.withSupertypes(type).stream()
+        return Delegates.of(module).withSupertypes(type).stream()
                 .skip(1)
                 .filter(this::isBase)
                 .findFirst()

@@ -10,6 +10,7 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.NamedMethods;
 import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.execution.SpringPresence;
@@ -217,7 +218,7 @@ public final class PathFixes {
                                 : afterStart(route));
             case NON_JOB, REQUEST, HANDLER, EVENT -> Names.capitalize(declare(route, chain, false));
             case UNCALLED -> messages.isOnOtherPool(chain) ? USE_POOL : startJob(route);
-            case UNKNOWN -> ofUnknown(route, chain);
+            case POSSIBLE, UNKNOWN -> ofUnknown(route, chain);
         };
     }
 
@@ -269,6 +270,8 @@ public final class PathFixes {
                 && contexts.of(first.member()).stream().allMatch(each -> each.start() == Start.UNKNOWN)) {
             return "Call this generic method only from jobs and non-job writers, or remove it if nothing calls it.";
         } else if (EntryPoints.of(graph).mayBeJob(first.member())
+                || NamedMethods.of(graph).isInvoked(first.member())
+                || route.start() == Start.POSSIBLE
                 || (!first.member().method().annotations().isEmpty() && servesFencedJob(first.member()))
                 || (isWarning && !writers.fits(first.member()))) {
             return subject + " is a job, " + uncapitalize(startJob(route));

@@ -67,7 +67,8 @@ public record PathMessages(CallGraph graph) {
                 && entries.isUncalled(member)
                 && !entries.mayBeJob(member)
                 && !entries.mayHaveUnseenCaller(member)
-                && !new SecondCallers(graph).mayCall(member)
+                && !new SecondCallers(graph).areLikely(member)
+                && !new SecondCallers(graph).arePossible(member)
                 && !member.method().name().equals("main");
     }
 
@@ -105,7 +106,7 @@ public record PathMessages(CallGraph graph) {
             case UNPROXIED -> "@FencedJob method that no proxy can intercept";
             case ESCAPED -> "callback or other thread";
             case UNFENCED -> "callback of CurrentJob.runUnfenced";
-            case UNKNOWN -> "unknown entry point";
+            case POSSIBLE, UNKNOWN -> "unknown entry point";
         };
     }
 
@@ -215,6 +216,7 @@ public record PathMessages(CallGraph graph) {
                 route.start() == Start.NON_JOB && reach.cover() == Cover.NONE
                         ? "in a @NonJobWriter for other tables"
                         : "for " + a + ", outside a @NonJobWriter";
+            case POSSIBLE -> "in a method that a request calls, but that a framework may call too";
             case UNKNOWN ->
                 reach.isCovered()
                         ? "from an entry point that is neither a known request handler nor annotated"

@@ -123,7 +123,8 @@ final class Beginnings {
         boolean uncalled =
                 JobCode.of(graph.module()).at(graph.body(member), code.at()).isEmpty()
                         && (entries.isUncalled(member)
-                                || (start == Start.UNKNOWN && entries.of(member).isEmpty()));
+                                || ((start == Start.UNKNOWN || start == Start.POSSIBLE)
+                                        && entries.of(member).isEmpty()));
         return inJobCode || mayBeJob(member, start)
                 ? new Beginning(Origin.JOB, calls, jobs.at(member, code.at()), uncalled)
                 : new Beginning(Origin.OTHER, calls, List.of(), uncalled);
@@ -132,7 +133,7 @@ final class Beginnings {
     private boolean mayBeJob(Member member, Start start) {
         return switch (start) {
             case REQUEST, HANDLER, EVENT, NON_JOB, UNCALLED, ASSUMED -> false;
-            case UNKNOWN -> EntryPoints.of(graph).mayBeJob(member);
+            case POSSIBLE, UNKNOWN -> EntryPoints.of(graph).mayBeJob(member);
             case ESCAPED ->
                 EntryPoints.of(graph)
                         .of(member)
