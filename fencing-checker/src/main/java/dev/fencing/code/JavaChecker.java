@@ -180,7 +180,7 @@ public final class JavaChecker {
 
         MethodWrites methodWrites = new MethodWrites(declaredSql, summaries);
         LeaseKeys.of(orm.graph()).use(orm, paths, methodWrites);
-        this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths, seesBuild);
+        this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         JobStartCheck jobStarts =
                 new JobStartCheck(orm, paths, methodWrites, proofs.model().spring());

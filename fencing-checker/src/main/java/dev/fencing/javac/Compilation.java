@@ -75,6 +75,7 @@ final class Compilation {
     private final SourcePositions positions;
     private final Symbols symbols;
     private final LeftToPlugin left;
+    private final CompilerFixes fixes;
     private final UnknownDialect unknownDialect;
     private final FenceChoice fences = new FenceChoice();
     private final Set<CompilationUnitTree> units = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -99,6 +100,7 @@ final class Compilation {
         this.positions = JavacTrees.instance(context).getSourcePositions();
         this.symbols = new Symbols(context);
         this.left = LeftToPlugin.in(context);
+        this.fixes = CompilerFixes.in(context);
         this.unknownDialect = new UnknownDialect(left);
     }
 
@@ -128,6 +130,11 @@ final class Compilation {
                     .orElse(tried);
         }
         return new Explained(fences.apply(tried.finding()), tried.offers());
+    }
+
+    /** Returns the fix to print for a finding, without the steps that earlier ones have printed. */
+    Optional<String> fix(Finding finding, CompilationUnitTree unit) {
+        return fixes.next(finding, unit.getLineMap().getLineNumber(finding.start()), others.isEmpty());
     }
 
     /** Returns all findings in a file, including suppressed ones. */

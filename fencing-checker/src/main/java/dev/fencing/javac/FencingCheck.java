@@ -59,8 +59,11 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                         own,
                         state.getElements(),
                         Compilation.of(state).left()::add)
-                .forEach(finding ->
-                        state.reportMatch(description(Compilation.of(state).explained(finding, unit), source)));
+                .forEach(finding -> {
+                    Explained explained = Compilation.of(state).explained(finding, unit);
+                    Optional<String> fix = Compilation.of(state).fix(explained.finding(), unit);
+                    state.reportMatch(description(explained, fix, source));
+                });
         return Description.NO_MATCH;
     }
 
@@ -80,12 +83,11 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         }
     }
 
-    private Description description(Explained explained, CharSequence source) {
+    private Description description(Explained explained, Optional<String> steps, CharSequence source) {
         Finding finding = explained.finding();
         Fix fix = edited(finding);
         boolean shown = !fix.isEmpty() && isInOneLine(finding.edits(), source);
-        String advice = finding.remedy()
-                .filter(remedy -> !shown)
+        String advice = steps.filter(remedy -> !shown)
                 .map(remedy -> "\n  fix: " + remedy.replace("\n", "\n       "))
                 .orElse("");
         return buildDescription(new SimpleDiagnosticPosition(finding.start()))

@@ -9,14 +9,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Puts {@code Fence.TRANSACTION}, or {@code requestsMayWrite}, before the fix of one finding for each table. The
- * table's other findings advise the same fence. It is applied after the baseline, so that the user sees that finding.
- * This type is internal.
+ * Replaces the fixes of a table's findings where one change to its declaration is better: {@code Fence.TRANSACTION}, or
+ * {@code requestsMayWrite}. It is applied after the baseline, so that the user sees all steps. This type is internal.
  */
 public final class FenceChoice {
-
-    /** The line after which the finding's own fix follows. */
-    public static final String SECOND_WAY = "Or, with the epoch predicate:";
 
     /** The rules whose fixes, on a table with an epoch column, serve only the epoch predicate. */
     private static final Set<Rule> OF_PREDICATE = Set.of(
@@ -29,7 +25,7 @@ public final class FenceChoice {
             Rule.IndirectWrite,
             Rule.UnfencedInsert);
 
-    private final Map<String, String> steps = new HashMap<>();
+    private final Map<String, Fix> steps = new HashMap<>();
     private final Set<String> withPredicate = new HashSet<>();
     private final Set<String> guarded = new HashSet<>();
     private final Map<String, Finding> chosen = new HashMap<>();
@@ -44,9 +40,9 @@ public final class FenceChoice {
                 && entries.anyMatch(each -> each.origin() == CallPaths.Origin.JOB);
     }
 
-    /** Records the steps that give a table a fenced transaction. */
-    public void offer(String table, String text) {
-        steps.putIfAbsent(table, text);
+    /** Records the steps that give a table a fenced transaction. The first of them changes its declaration. */
+    public void offer(String table, Fix fix) {
+        steps.putIfAbsent(table, fix);
     }
 
     /** Withholds the offer for the tables that any of these writes fences by its own statement. */
@@ -63,18 +59,21 @@ public final class FenceChoice {
 
     public Finding apply(Finding finding) {
         String table = finding.table().orElse("");
-        boolean mayAdmitRequests = !guarded.contains(table);
+        boolean hasGuards = guarded.contains(table);
         if (finding.fixKind() == FixKind.ADMIT_REQUESTS) {
-            return mayAdmitRequests && isChosen(table, finding) ? admittingRequests(table, finding) : finding;
-        } else if (!steps.containsKey(table) || withPredicate.contains(table)) {
+            return hasGuards ? finding : replacing(finding, admittingRequests(table));
+        } else if (!steps.containsKey(table) || withPredicate.contains(table) || !dependsOnFence(finding)) {
             return finding;
-        } else if (mayAdmitRequests && concerns(finding) && isChosen(table, finding)) {
-            return leadingWith(steps.get(table), SECOND_WAY, finding);
+        } else if (hasGuards) {
+            return replacing(
+                    finding,
+                    Fix.shared("Declare " + table + " with Fence.TRANSACTION, if that table is in the job's database."
+                            + " Its writes stay as they are."));
         }
-        // The finding with the steps may be shown later, or be in the baseline, so this text does not refer to it.
-        String fence = mayAdmitRequests ? "Fence.TRANSACTION and requestsMayWrite" : "Fence.TRANSACTION";
-        String first = "First declare " + table + " with " + fence + ", and check again. It needs no epoch column.";
-        return dependsOnFence(finding) ? leadingWith(first, SECOND_WAY, finding) : finding;
+        Fix all = steps.get(table);
+        boolean isFirstOfJob = concerns(finding)
+                && chosen.computeIfAbsent(table, key -> finding).equals(finding);
+        return replacing(finding, isFirstOfJob ? all : new Fix(all.parts().subList(0, 1), List.of()));
     }
 
     private static boolean dependsOnFence(Finding finding) {
@@ -82,20 +81,14 @@ public final class FenceChoice {
         return finding.fixKind() != FixKind.ALLOW_WRITE && OF_PREDICATE.contains(finding.rule());
     }
 
-    private static Finding leadingWith(String first, String or, Finding finding) {
-        String second = finding.remedy().map(own -> "\n" + or + "\n" + own).orElse("");
-        // An IDE must not apply the second way as if it were the only one.
-        return finding.advising(first + second).withoutEdits();
-    }
-
-    private boolean isChosen(String table, Finding finding) {
-        return chosen.computeIfAbsent(table, key -> finding).equals(finding);
+    /** The edits belong to the replaced fix, so an IDE must not apply them. */
+    private static Finding replacing(Finding finding, Fix fix) {
+        return finding.advising(fix).withoutEdits();
     }
 
     /** javac does not see the migrations, so the text keeps the condition. */
-    private static Finding admittingRequests(String table, Finding finding) {
-        String first = "If " + table + " needs no guards, add requestsMayWrite = true to its @FencedTable (as an"
-                + " option, " + table + ":-:TRANSACTION:requestsMayWrite). Its requests then need no annotation.";
-        return leadingWith(first, "Or, for this write alone:", finding);
+    private static Fix admittingRequests(String table) {
+        return Fix.shared("If " + table + " needs no guards, add requestsMayWrite = true to its @FencedTable (as an"
+                + " option, " + table + ":-:TRANSACTION:requestsMayWrite). Its requests then need no annotation.");
     }
 }

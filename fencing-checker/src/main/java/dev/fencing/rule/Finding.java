@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param end the end offset, exclusive; at least {@code start}
  * @param table the table, as declared
  * @param message a description of the problem
- * @param remedy the corrected statement, or instructions
+ * @param remedy the corrected statement, or instructions; empty if the user must choose from the rule's page
  * @param edits the edits that produce the corrected statement; empty if there is none, or if the statement does not
  *     appear verbatim in the file
  * @param statement a hash of the SQL, by which a baseline recognises the finding; {@link #equals} ignores it
@@ -369,7 +369,12 @@ public record Finding(
 
     /** Returns a copy with another message and fix, and no edits. */
     public Finding saying(String newMessage, String advice) {
-        return with(copy -> copy.message = newMessage).withFix(FixKind.OTHER, Fix.of(advice));
+        return saying(newMessage, Fix.of(advice));
+    }
+
+    /** The same for a fix with several parts, or with none. For internal use. */
+    public Finding saying(String newMessage, Fix other) {
+        return with(copy -> copy.message = newMessage).withFix(FixKind.OTHER, other);
     }
 
     /** Returns a copy with another fix, and no edits. For internal use. */
@@ -386,7 +391,7 @@ public record Finding(
     public Finding advising(Fix other) {
         return with(copy -> {
             copy.fix = other;
-            copy.remedy = Optional.of(other.text());
+            copy.remedy = other.parts().isEmpty() ? Optional.empty() : Optional.of(other.text());
         });
     }
 

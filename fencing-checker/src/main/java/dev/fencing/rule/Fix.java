@@ -2,6 +2,7 @@ package dev.fencing.rule;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,12 +12,17 @@ import java.util.stream.Stream;
  *
  * @param subject the declarations that would mend the finding, and perhaps others: the places that lack a mark, or the
  *     statuses that would have to be held
+ * @param setUp what the application needs before the fix can run
  */
-public record Fix(List<Part> parts, List<String> subject) {
+public record Fix(List<Part> parts, List<String> subject, Set<SetUpStep> setUp) {
+
+    /** For code in which no action is always safe. Its finding only links to the rule's page. */
+    public static final Fix NONE = new Fix(List.of(), List.of());
 
     /** The code for which a part is meant. */
     public enum Caller {
         ANY(""),
+        /** No longer produced. */
         NO_JOB("If this is no job, use "),
         OPERATOR("-- Or, if no worker runs it, annotate its method with "),
         REAPER("-- Or, in a reaper, only add: "),
@@ -30,20 +36,48 @@ public record Fix(List<Part> parts, List<String> subject) {
         }
     }
 
-    /** A step, an alternative or a remark, which begins on a line of its own. */
-    public record Part(Caller caller, String text) {}
+    /**
+     * A step or a remark, which begins on a line of its own.
+     *
+     * @param isShared whether it names the place that it changes, so that it mends all findings that have it
+     */
+    public record Part(Caller caller, String text, boolean isShared) {
+        public Part(Caller caller, String text) {
+            this(caller, text, false);
+        }
+    }
+
+    public Fix(List<Part> parts, List<String> subject) {
+        this(parts, subject, Set.of());
+    }
+
+    /** Returns a step that a run prints once, however many findings it mends. */
+    public static Fix shared(String text) {
+        return new Fix(List.of(new Part(Caller.ANY, text, true)), List.of());
+    }
+
+    /** Adds the steps of another fix that this one lacks. */
+    public Fix then(Fix next) {
+        return new Fix(
+                Stream.concat(parts.stream(), next.parts.stream()).distinct().toList(),
+                subject,
+                Stream.concat(setUp.stream(), next.setUp.stream()).collect(Collectors.toSet()));
+    }
+
+    public Fix needing(Set<SetUpStep> steps) {
+        return new Fix(parts, subject, steps);
+    }
 
     public static Fix of(String text) {
         return new Fix(List.of(new Part(Caller.ANY, text)), List.of());
     }
 
     public Fix about(List<String> declarations) {
-        return new Fix(parts, declarations);
+        return new Fix(parts, declarations, setUp);
     }
 
     public Fix and(Caller caller, String text) {
-        return new Fix(
-                Stream.concat(parts.stream(), Stream.of(new Part(caller, text))).toList(), subject);
+        return then(new Fix(List.of(new Part(caller, text)), List.of()));
     }
 
     /** Returns the parts before the first that is meant for a particular caller. */

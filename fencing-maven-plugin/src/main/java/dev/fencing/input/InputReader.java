@@ -166,6 +166,9 @@ public final class InputReader {
                 liquibase.roots(),
                 runtimeSetting("leaseTable", config),
                 runtimeSetting("sharedCounter", config),
+                runtimeSetting("createLeaseTable", config)
+                        .filter(setting -> !setting.withDefaults().equalsIgnoreCase("false"))
+                        .isPresent(),
                 init.named().stream().map(ledger::path).toList());
         histories.addAll(liquibase.histories());
         List<SqlSource> scripts = scripts(histories, flyway, init);

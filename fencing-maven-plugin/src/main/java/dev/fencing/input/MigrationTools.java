@@ -12,6 +12,7 @@ import java.util.Optional;
  *
  * @param leaseTable the setting {@code fencing.runtime.lease-table}
  * @param sharedCounter the setting {@code fencing.runtime.shared-counter}
+ * @param createsLeaseTable whether {@code fencing.runtime.create-lease-table} is set to anything but {@code false}
  * @param initScripts the paths of the scripts that the {@code spring.sql.init} settings name
  */
 public record MigrationTools(
@@ -19,4 +20,5 @@ public record MigrationTools(
         List<RootChangelog> changelogs,
         Optional<Setting> leaseTable,
         Optional<Setting> sharedCounter,
+        boolean createsLeaseTable,
         List<String> initScripts) {}

@@ -7,6 +7,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.Offer;
+import dev.fencing.rule.result.PrintedFixes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,11 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats a report like compiler output: position, severity, rule, message, source line and fix. */
+/** Formats a report like compiler output: position, severity, rule, message, source line, fix and link. */
 public final class ConsoleReport {
 
     private record GroupKey(String path, Optional<String> table, Rule rule, Severity severity, String kindOfFix) {}
@@ -62,7 +64,8 @@ public final class ConsoleReport {
      * {@code explainCommand} gives the command that prints a page.
      */
     public static List<Message> of(Report report, String pruneCommand, UnaryOperator<String> explainCommand) {
-        List<Message> messages = findings(report.findings());
+        PrintedFixes fixes = new PrintedFixes();
+        List<Message> messages = findings(report.findings(), each -> text(each, fixes, explainCommand));
         if (messages.size() < report.findings().size()) {
             messages.add(new Message(Level.INFO, FOLDED));
         }
@@ -116,17 +119,12 @@ public final class ConsoleReport {
                 .map(WriteSite::note)
                 .distinct()
                 .forEach(each -> messages.add(new Message(Level.INFO, oneLine(each))));
-        report.findings().stream()
-                .findFirst()
-                .ifPresent(first -> messages.add(new Message(
-                        Level.INFO,
-                        "Each rule's page has other fixes and the exemptions: "
-                                + explainCommand.apply(first.rule().id()))));
+        fixes.setUp().ifPresent(steps -> messages.add(new Message(Level.WARNING, steps)));
         messages.add(new Message(Level.INFO, summary(report)));
         return messages;
     }
 
-    private static List<Message> findings(List<ReportedFinding> findings) {
+    private static List<Message> findings(List<ReportedFinding> findings, Function<ReportedFinding, String> text) {
         Map<Cause, List<ReportedFinding>> causes =
                 new HashMap<>(findings.stream().collect(Collectors.groupingBy(Cause::of)));
         causes.values().removeIf(group -> group.size() < CAUSE_SIZE || files(group) < GROUP_SIZE);
@@ -140,12 +138,12 @@ public final class ConsoleReport {
                     ofCause.isEmpty() ? inFiles.getOrDefault(groupKey(finding), List.of()) : ofCause;
             Level level = finding.severity() == Severity.ERROR ? Level.ERROR : Level.WARNING;
             if (group.size() < GROUP_SIZE) {
-                messages.add(new Message(level, text(finding), true));
+                messages.add(new Message(level, text.apply(finding), true));
             } else if (group.get(0).equals(finding)) {
                 List<ReportedFinding> others = group.subList(1, group.size());
                 messages.add(new Message(
                         level,
-                        text(finding) + "\n  " + (ofCause.isEmpty() ? repeats(others) : elsewhere(others))
+                        text.apply(finding) + "\n  " + (ofCause.isEmpty() ? repeats(others) : elsewhere(others))
                                 + related(others),
                         true));
             }
@@ -224,7 +222,7 @@ public final class ConsoleReport {
                 + (lines.size() == 1 ? "line " : "lines ") + Counted.list(lines, MAX_LISTED));
     }
 
-    private static String text(ReportedFinding reported) {
+    private static String text(ReportedFinding reported, PrintedFixes fixes, UnaryOperator<String> explainCommand) {
         Place place = reported.place();
         StringBuilder text = new StringBuilder(
                 oneLine(place + ": " + reported.severity().name().toLowerCase(Locale.ROOT) + ": ["
@@ -236,11 +234,10 @@ public final class ConsoleReport {
                             .stripTrailing());
         }
         reported.finding().order().ifPresent(order -> text.append("\n  order: ").append(oneLine(order.describe())));
-        reported.finding()
-                .remedy()
+        fixes.next(reported.finding(), place.line())
                 .ifPresent(fix -> text.append("\n  fix: ")
                         .append(Printable.clean(fix).strip().replace("\n", "\n       ")));
-        return text + related(List.of(reported));
+        return text + "\n  see: " + explainCommand.apply(reported.rule().id()) + related(List.of(reported));
     }
 
     private static String related(List<ReportedFinding> causes) {

@@ -51,8 +51,7 @@ record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWr
 
     private void checkRequests(SourceFile file, FileFindings findings) {
         String message = "requestsMayWrite needs Fence.TRANSACTION, because a request has no epoch for the predicate.";
-        String fix =
-                "Add fence = Fence.TRANSACTION. Or remove requestsMayWrite, and annotate the requests' writes with @NonJobWriter.";
+        String fix = "Add fence = Fence.TRANSACTION, if that table is in the job's database.";
         TableDeclarations.withInvalidRequestsMayWrite(module, file)
                 .forEach(each -> findings.put(new Problem(Rule.InvalidAllowance, each.span(), message, fix).in(file)));
     }

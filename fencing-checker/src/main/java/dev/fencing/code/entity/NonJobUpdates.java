@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -40,19 +41,21 @@ public final class NonJobUpdates {
     }
 
     /** Returns one such method. The class path is searched last, and only if the entity comes from it. */
-    public Optional<Member> of(Entity entity, FencedTable table) {
+    public Optional<Member> of(Entity entity, FencedTable table, Predicate<Member> editsTable) {
         String type = entity.className();
         return writers.computeIfAbsent(
                 table,
-                key -> first(graph.inFilesWith("NonJobWriter"), table)
+                key -> first(graph.inFilesWith("NonJobWriter"), table, editsTable)
                         .or(() -> graph.module().type(type).isPresent()
                                 ? Optional.empty()
-                                : first(compiled(type), table)));
+                                : first(compiled(type), table, member -> true)));
     }
 
     /** Returns the first of some writers that may change existing rows. */
-    public Optional<Member> among(List<Member> members) {
-        return members.stream().filter(each -> !updating.get(each).isEmpty()).findFirst();
+    public Optional<Member> among(List<Member> members, Predicate<Member> editsTable) {
+        return members.stream()
+                .filter(each -> !updating.get(each).isEmpty() && editsTable.test(each))
+                .findFirst();
     }
 
     private Stream<Member> compiled(String entity) {
@@ -66,12 +69,13 @@ public final class NonJobUpdates {
                         .flatMap(name -> graph.declared(in.type().qualifiedName(), name).stream()));
     }
 
-    private Optional<Member> first(Stream<Member> members, FencedTable table) {
-        return members.filter(member -> roles.nonJobTables(member).keySet().stream()
+    private Optional<Member> first(Stream<Member> members, FencedTable table, Predicate<Member> editsTable) {
+        List<Member> listing = members.filter(member -> roles.nonJobTables(member).keySet().stream()
                         .anyMatch(name -> name.name().equals(table.name().name())))
-                .filter(member -> !updating.get(member).isEmpty())
-                .min(Comparator.comparing(Member::className)
-                        .thenComparing(each -> each.method().name()));
+                .sorted(Comparator.comparing(Member::className)
+                        .thenComparing(each -> each.method().name()))
+                .toList();
+        return among(listing, editsTable);
     }
 
     private Set<Boolean> mayUpdate(Member member) {

@@ -26,11 +26,13 @@ import java.util.function.Predicate;
  * @param columns the columns that an update sets, or the attributes in lower case
  * @param stored where the values that an update stores are bound
  * @param compared where the expected old values of a compare-and-set are bound
+ * @param keys where the values are bound that select the rows of an update
  */
-public record RowAccess(TableName table, boolean locks, Set<String> columns, List<Span> stored, List<Span> compared) {
+public record RowAccess(
+        TableName table, boolean locks, Set<String> columns, List<Span> stored, List<Span> compared, List<Span> keys) {
 
     public static RowAccess read(TableName table, boolean locks) {
-        return new RowAccess(table, locks, Set.of(), List.of(), List.of());
+        return new RowAccess(table, locks, Set.of(), List.of(), List.of(), List.of());
     }
 
     /** Returns the accesses of a statement. {@code tables} gives the fenced table for a name in it. */
@@ -66,7 +68,7 @@ public record RowAccess(TableName table, boolean locks, Set<String> columns, Lis
         }
         // Values that are bound together, as one array, cannot be told from the key.
         stored.removeAll(keys);
-        return new RowAccess(table, true, update.columns(), stored, compared);
+        return new RowAccess(table, true, update.columns(), stored, compared, keys);
     }
 
     /** Whether it stores a tainted value without also comparing one, as a compare-and-set does. */

@@ -16,6 +16,7 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableOptions;
 import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -55,10 +56,13 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
         String problem = result instanceof ClaimCheck.Flawed flawed
                 ? ", and its claim check " + flawed.why().text() + "."
                 : " without checking the claim, and is not known to run in a fenced transaction.";
+        boolean usesRuntime = declarations.claims().isEmpty();
+        boolean isRoutine = write.writeScope().kind() == WriteScope.Kind.ROUTINE;
+        Advice advice = usesRuntime && isRoutine && !(result instanceof ClaimCheck.Flawed)
+                ? Messages.ofRoutine(origin, table.name())
+                : advice(write, result, usesRuntime);
         return Optional.of(Diagnostic.of(
-                        declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite,
-                        subject + problem,
-                        advice(write, result, declarations.claims().isEmpty()))
+                        declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite, subject + problem, advice)
                 .keyed(kind, flawOf(result).key()));
     }
 
@@ -124,11 +128,11 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                             ? "Use DELETE or INSERT in a fenced transaction."
                             : useTransaction + ".");
         }
-        boolean hasCode =
-                origin instanceof SqlOrigin.Code code && code.java().method().isEmpty();
         boolean hasCheck = result instanceof ClaimCheck.Flawed || result instanceof ClaimCheck.Checked;
-        if (hasCode && usesRuntime && !hasCheck) {
-            return Advice.of(useTransaction + ".");
+        if (usesRuntime && !hasCheck) {
+            boolean hasCode = origin instanceof SqlOrigin.Code code
+                    && code.java().method().isEmpty();
+            return Advice.of(hasCode ? useTransaction + "." : "Run it in a @FencedJob method.");
         }
         String start = (hasCheck ? "Write the claim check like this" : "Check the claim in the statement")
                 + (declarations.claims().isEmpty() ? " and declare the claim table: " : ": ");

@@ -233,7 +233,7 @@ public final class Messages {
         return strict.withAlternative(
                 Fix.Caller.REPEATING_JOB,
                 Advice.of(
-                        "If a job writes a row twice, keep the SQL. Declare comparison = EpochComparison.REENTRANT, or the column that numbers its writes as sequenceColumn."));
+                        "If a job writes a row twice, keep the SQL. Declare comparison = EpochComparison.REENTRANT."));
     }
 
     /** Returns the advice for a write through a view that hides the epoch column. */
@@ -321,16 +321,23 @@ public final class Messages {
      * @param copiesEpochs whether the write would be correct if it took each row's epoch from its source
      */
     public static Advice withoutClaim(SqlOrigin origin, TableName table, boolean copiesEpochs) {
-        boolean migration = origin instanceof SqlOrigin.Migration;
-        return Advice.of((copiesEpochs
-                                ? "If the source rows have epochs, copy those too. Otherwise stop"
-                                : "A " + (migration ? "migration" : "script") + " has no fencing token. Stop")
-                        + " the workers that write "
-                        + table
-                        + " while it runs, and add this comment "
+        String reason = copiesEpochs
+                ? "If the source rows have epochs, copy those too. Otherwise stop"
+                : "A " + (origin instanceof SqlOrigin.Migration ? "migration" : "script")
+                        + " has no fencing token. Stop";
+        return allowing(reason + " the workers that write " + table + " while it runs", origin, table);
+    }
+
+    /** Returns the advice for a stored routine in an application without a claim table, which it could check. */
+    public static Advice ofRoutine(SqlOrigin origin, TableName table) {
+        return allowing("Let no job call this routine without its lease", origin, table);
+    }
+
+    private static Advice allowing(String precaution, SqlOrigin origin, TableName table) {
+        return Advice.of(precaution + ", and add this comment "
                         + AllowanceSyntax.withPosition(origin.commentStyle(), table))
                 .appendLine(Advice.of(
-                        migration
+                        origin instanceof SqlOrigin.Migration
                                 ? "If the migration is already applied, leave it unchanged and add the finding to the baseline."
                                 : SwitchedOff.EVERY_CALLER))
                 .as(FixKind.ALLOW_WRITE);

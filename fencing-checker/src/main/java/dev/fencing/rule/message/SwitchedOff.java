@@ -7,9 +7,6 @@ public final class SwitchedOff {
     public static final String EVERY_CALLER =
             "This exemption also applies to any job that runs this code, even one without a lease.";
 
-    /** For a non-job writer with {@code background = true}. */
-    public static final String LEASE = "With that setting, any job can call the method without a lease.";
-
     private SwitchedOff() {}
 
     /** Returns a fix that ends by offering an allowance or a baseline entry, with what that switches off. */

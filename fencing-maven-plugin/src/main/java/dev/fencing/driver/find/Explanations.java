@@ -17,17 +17,19 @@ import java.util.function.Supplier;
 
 /**
  * Keeps the programs with errors that an assumption may settle, and checks one again only if the baseline leaves such
- * an error. It also adds the {@link FenceChoice}.
+ * an error. It also applies the {@link FenceChoice} and the {@link DoneSetUp}.
  */
 public final class Explanations {
 
     private final Map<Finding, Supplier<Function<Finding, Explained>>> trials = new HashMap<>();
     private final Map<ProgramCheck, Function<Finding, Explained>> done = new HashMap<>();
     private final FenceChoice fences = new FenceChoice();
+    private final DoneSetUp setUp = new DoneSetUp();
 
     /** Returns whether the program must stay open. */
     public boolean add(ProgramCheck check, Map<LoadedModule, ProgramCheck.Found> found, Optional<Protocols> shared) {
         check.offerFences(fences);
+        found.keySet().forEach(setUp::add);
         found.values().forEach(each -> fences.keepPredicates(each.result().sites()));
         List<Finding> all = ProgramCheck.findings(found);
         List<Finding> open = all.stream()
@@ -39,7 +41,7 @@ public final class Explanations {
 
     public ReportedFinding explained(ReportedFinding reported) {
         ReportedFinding tried = withAssumptions(reported);
-        return tried.explained(fences.apply(tried.finding()), tried.offers());
+        return tried.explained(setUp.removeFrom(fences.apply(tried.finding())), tried.offers());
     }
 
     private ReportedFinding withAssumptions(ReportedFinding reported) {

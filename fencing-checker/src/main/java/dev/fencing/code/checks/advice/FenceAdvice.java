@@ -9,7 +9,6 @@ import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.execution.SpringPresence;
-import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.paths.PoolTracer;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -25,6 +24,8 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.SetUpStep;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -68,7 +69,7 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
                         : tables.stream().anyMatch(table.name()::matches));
     }
 
-    private Optional<String> steps(FencedTable table, List<Finding> findings) {
+    private Optional<Fix> steps(FencedTable table, List<Finding> findings) {
         List<Code> statements = findings.stream()
                 .flatMap(FenceAdvice::writes)
                 .distinct()
@@ -87,8 +88,9 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
         if (callers.stream().noneMatch(this::isSpringJob) || callers.stream().anyMatch(this::hasOwnClaim)) {
             return Optional.empty();
         }
-        return Optional.of("Declare " + declaration(table) + ", if that table is in the job's database."
-                + " Its writes stay as they are." + leaseSteps(table.name().toString(), callers));
+        Fix declare = Fix.shared("Declare " + declaration(table) + ", if that table is in the job's database."
+                + " Its writes stay as they are.");
+        return Optional.of(declare.then(lease(callers)));
     }
 
     private String declaration(FencedTable table) {
@@ -98,21 +100,16 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
                 : name + " with Fence.TRANSACTION (as an option, " + name + ":-:TRANSACTION:requestsMayWrite)";
     }
 
-    /** Names only one job, because each needs its own explanation. The others are left to the next check. */
-    private String leaseSteps(String table, Set<Member> callers) {
+    /** Names only one timer. The fixes of other jobs depend on their paths, which the next check follows. */
+    private Fix lease(Set<Member> callers) {
         JobAdvice advice = new JobAdvice(graph);
-        String setUp = advice.setUpForTransaction(true);
-        List<Member> unfenced = callers.stream()
-                .filter(this::isSpringJob)
-                .filter(job -> new FencedJobMethods(graph).annotation(job).isEmpty())
-                .sorted(Comparator.comparing(PathMessages::name))
-                .toList();
-        for (Member job : unfenced) {
-            if (takesAnnotation(job, callers)) {
-                return "\n" + advice.annotate(job) + setUp + advice.withoutLease(job, List.of(table));
-            }
-        }
-        return unfenced.isEmpty() ? setUp : "\nThe next check says where to add @FencedJob." + setUp;
+        return callers.stream()
+                .filter(job -> advice.isTimer(job) && !new FencedJobMethods(graph).isJob(job))
+                .filter(job -> isSpringJob(job) && takesAnnotation(job, callers))
+                .min(Comparator.comparing(PathMessages::name))
+                .map(job -> Fix.shared(advice.annotate(job, JobAdvice.Work.TIMER))
+                        .needing(advice.setUp(SetUpStep.LEASE_TABLE)))
+                .orElse(Fix.NONE);
     }
 
     /** Under the new fence, the check follows the paths, and finds the right method in the harder cases too. */
@@ -120,10 +117,7 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
         boolean dispatches = Links.of(graph).from(job).stream()
                 .anyMatch(link -> callers.contains(link.callee())
                         && new Dispatch(graph).runsJob(job, job, link.call(), link.callee()));
-        return !dispatches
-                && !new JobAdvice(graph).hasDeferredResult(job)
-                && new FencedJobMethods(graph).canBeProxied(job)
-                && !graph.module().hasSupertype(job.className(), BackgroundWork::refusesProxy);
+        return !dispatches && new FencedJobMethods(graph).canBeProxied(job);
     }
 
     private boolean isSpringJob(Member member) {

@@ -2,81 +2,67 @@ package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.Handlers;
+import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.SpringTransactions;
+import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Fix;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Writes the fixes for work that has left its job: a task, a listener, a fallback or an aspect. A lease of its own or
- * an exemption would pass the check, and still store the value that a superseded job has handed over.
+ * Writes the fixes for work that has left its job: a task, a listener, a fallback or an aspect. An exemption would pass
+ * the check, and still let a superseded run write.
  */
 public record HandOffAdvice(CallGraph graph) {
 
-    static final String CARRY = "Create the task in the job, pass it through CurrentJob.carry(task), and wait for it.";
-
-    static final String READ_AGAIN =
-            " Take only ids from its caller, and read the values again, or it can store stale ones.";
+    private static final String CARRY = "through CurrentJob.carry(task) to its executor, and wait for all of them."
+            + " They still run in parallel, so first commit what they read or change.";
 
     /** Returns the annotation that suspends a caller's transaction, and keeps a method's own if it has one. */
     public static String suspending(boolean hasTransaction) {
         return "@Transactional(propagation = Propagation." + (hasTransaction ? "REQUIRES_NEW" : "NOT_SUPPORTED") + ")";
     }
 
-    /** Returns the fix for an asynchronous method that a fenced job calls. */
-    String keepInJob(Member async) {
-        String name = PathMessages.name(async);
-        String keep = "Keep the write in the job: ";
-        if (FrameworkCalls.of(graph).isListener(async)) {
-            // A listener that merely lost @Async might run after the commit, where its writes are not stored.
-            keep += "make " + name + " a plain, synchronous @EventListener" + ownTransaction(async)
-                    + ". The job then waits for it.";
-        } else {
-            keep += "remove the annotation that makes " + name + " asynchronous" + ownTransaction(async)
-                    + ". For parallel calls, pass each to an executor through CurrentJob.carry(task), and wait for it.";
-        }
-        return new JobAdvice(graph).hasDeferredResult(async) ? keep : keep + "\nOr, give " + leaseOf(async);
+    /** Returns how the jobs that call an asynchronous method keep its work. */
+    Fix carryCalls(Member async) {
+        return Fix.shared(
+                "Make " + PathMessages.name(async) + " an ordinary method. In the job, pass each call of it " + CARRY);
     }
 
-    /** On its caller's thread, the method would join a transaction that is read-only or over, and store nothing. */
-    private String ownTransaction(Member async) {
+    static Fix carryTasks() {
+        return Fix.of("In the job, pass each task " + CARRY);
+    }
+
+    /**
+     * Returns the jobs that run some code, if they are all timers or have a lease. Nothing else can wait for its tasks:
+     * a request would answer late, and a listener would handle one message at a time.
+     */
+    Optional<List<Member>> waitingJobs(Member start) {
         Links links = Links.of(graph);
-        Set<Member> callers = links.above(links.to(async).stream().map(Links.Link::caller));
-        return callers.stream().anyMatch(this::mayDiscardWrites)
-                ? ", and give it " + suspending(new DeclaredTransactions(graph).opens(async))
-                : "";
-    }
-
-    private boolean mayDiscardWrites(Member caller) {
-        Optional<TransactionalAnnotation> transaction = new DeclaredTransactions(graph).of(caller);
-        Stream<Method> withCallbacks = graph.body(caller).syntax().nodes(Method.class);
-        return transaction.filter(TransactionalAnnotation::mayBeReadOnly).isPresent()
-                || FrameworkCalls.of(graph).runsAfterTransaction(caller)
-                || withCallbacks.anyMatch(each -> SpringTransactions.followsTransaction(each.name()));
-    }
-
-    /** Returns how to settle an asynchronous method, or a task in another method, whoever starts it. */
-    String ownLease(Member member) {
-        return new PathMessages(graph).isAsynchronous(member)
-                ? "Give " + leaseOf(member)
-                : "Give the task a lease of its own: move its work to a method of another bean with "
-                        + new JobAdvice(graph).takingTurns(member) + "." + JobAdvice.ALL_CALLS + READ_AGAIN;
-    }
-
-    /** Returns the fix for an entry point that a framework may run on behalf of a fenced job. */
-    Optional<String> forEntryPoint(Member member) {
-        if (!new JobAdvice(graph).hasFencedJob()) {
-            return Optional.empty();
+        Predicate<Member> isJob = each -> EntryPoints.of(graph).isJob(each) || new JobAdvice(graph).isTimer(each);
+        List<Member> jobs = new ArrayList<>();
+        for (Member member : links.above(Stream.of(start), isJob.negate())) {
+            if (isJob.test(member)) {
+                jobs.add(member);
+            } else if (links.to(member).isEmpty() || Handlers.of(graph).contains(member)) {
+                return Optional.empty();
+            }
         }
+        jobs.sort(Paths.MEMBER_ORDER);
+        return jobs.isEmpty() ? Optional.empty() : Optional.of(jobs);
+    }
+
+    /** Returns the fix for an entry point that a framework may run on behalf of a job. */
+    Optional<String> forEntryPoint(Member member) {
         String condition = "If a job triggers " + PathMessages.name(member) + ", ";
         String reason = " An exemption or a second lease would let a stale job write.";
         if (isTriggered(member) || (FrameworkCalls.of(graph).isListener(member) && isBelowJob(Stream.of(member)))) {
@@ -88,12 +74,6 @@ public record HandOffAdvice(CallGraph graph) {
         String carry =
                 "move its work to an ordinary method, call that through CurrentJob.carry(task), and wait for it.";
         return isTask ? Optional.of(condition + carry + reason) : Optional.empty();
-    }
-
-    private String leaseOf(Member async) {
-        JobAdvice jobs = new JobAdvice(graph);
-        return "the asynchronous " + PathMessages.name(async) + " a lease of its own with " + jobs.annotation(async)
-                + "." + jobs.changeResult(async) + jobs.consequence(async) + (jobs.takesData(async) ? READ_AGAIN : "");
     }
 
     /** Whether a framework runs a method as a side effect of other code, without an edge in the call graph. */
@@ -113,6 +93,8 @@ public record HandOffAdvice(CallGraph graph) {
     }
 
     private boolean isBelowJob(Stream<Member> members) {
-        return Links.of(graph).above(members).stream().anyMatch(EntryPoints.of(graph)::isJob);
+        return Links.of(graph).above(members).stream()
+                .anyMatch(each -> EntryPoints.of(graph).isJob(each)
+                        || JobCode.of(graph.module()).calledAs(each).isPresent());
     }
 }

@@ -1,118 +1,144 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.SpringPresence;
 import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.SetUpStep;
 import dev.fencing.rule.message.Language;
+import dev.fencing.table.FencedTable;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Writes the {@code @FencedJob} that a fix suggests, and says what that changes about who runs the work. */
 public record JobAdvice(CallGraph graph) {
 
+    /** A lease changes who runs some work, and when. So its settings depend on the kind of work. */
+    public enum Work {
+        /** It comes again, so a run may be skipped. */
+        TIMER,
+        /** A message, a call at startup or the like, whose work no other run does. */
+        CALL,
+        /** A call that other code hands to another thread. */
+        TASK
+    }
+
     static final String WITHOUT_SPRING = "Take a lease with NamedLeases.runIfFree, and do the work inside"
             + " FencingDataSource.runFenced, on connections of that FencingDataSource. @FencedJob does nothing without"
-            + " Spring. For examples, see the explain pages 'runtime' and 'quarkus-and-micronaut'.";
+            + " Spring; see 'explain runtime'.";
 
     /** The expression that gives a {@code @FencedJob} its epoch. */
     public static final String CURRENT_EPOCH = "CurrentJob.execution().orElseThrow().token().epoch()";
 
-    static final String ONE_INSTANCE = " Only one instance then runs it.";
-    static final String ALL_CONSUMERS = " All consumers then take turns.";
-    static final String ALL_CALLS = " All calls then take turns.";
-
-    private static final String SET_UP =
-            "Your first @FencedJob needs fencing-runtime-core, fencing.runtime.shared-counter=job_epoch, and the lease table from mvn fencing:migration -Dfencing.guardMode=none.";
+    private static final String ONE_AT_A_TIME = " Its runs then never overlap. For one run per period, add minInterval."
+            + " Work that each instance must do needs background = true instead.";
+    private static final String WITHOUT_KEY =
+            " All calls then take turns, unless you end the name with the key of the written rows, as in -#{#id}.";
+    private static final String READ_AGAIN =
+            " Pass it only ids, and read the values again, or it can store stale ones.";
 
     /** Returns how a timer, a listener or an asynchronous method without a claim gets an epoch. */
-    public String takeLease(Member start) {
+    public Fix takeLease(Member start) {
         if (SpringPresence.of(graph).isAbsent(start)) {
-            return "Take a lease with NamedLeases.runIfFree, and pass execution.token().epoch().";
+            return Fix.of("Take a lease with NamedLeases.runIfFree, and pass execution.token().epoch().");
         }
-        return "Annotate " + PathMessages.name(start) + " with " + annotation(start) + ", and pass " + CURRENT_EPOCH
-                + "." + changeResult(start) + consequence(start)
-                + (new PathMessages(graph).isAsynchronous(start) && takesData(start) ? HandOffAdvice.READ_AGAIN : "")
-                + setUp();
+        return Fix.shared(annotate(start, workOf(start)))
+                .then(Fix.of("As its epoch, pass " + CURRENT_EPOCH + "."))
+                .needing(setUp(SetUpStep.SHARED_COUNTER, SetUpStep.LEASE_TABLE_WITHOUT_GUARDS));
     }
 
-    /** Returns what a program without a fenced job lacks, on a new line. */
-    String setUp() {
-        return hasFencedJob() ? "" : "\n" + SET_UP;
+    /** Returns what the first job that writes a table may lack. The front ends know more, and remove steps. */
+    Set<SetUpStep> setUp(FencedTable table) {
+        if (table.hasEpochColumn()) {
+            return setUp(SetUpStep.SHARED_COUNTER, SetUpStep.LEASE_TABLE_WITHOUT_GUARDS);
+        }
+        return setUp(table.requestsMayWrite() ? SetUpStep.LEASE_TABLE : SetUpStep.LEASE_TABLE_WITHOUT_GUARDS);
     }
 
-    /** The same for {@code Fence.TRANSACTION}. Without {@code requestsMayWrite}, the goal would also add guards. */
-    String setUpForTransaction(boolean requestsMayWrite) {
-        String text = "\nAdd fencing-runtime-core. Run mvn fencing:migration%s, or without migrations set"
-                + " fencing.runtime.create-lease-table=true.";
-        return hasFencedJob() ? "" : text.formatted(requestsMayWrite ? "" : " -Dfencing.guardMode=none");
+    Set<SetUpStep> setUp(SetUpStep... ofTable) {
+        if (graph.inFilesWith("FencedJob").anyMatch(new FencedJobMethods(graph)::isJob)) {
+            return Set.of();
+        }
+        Set<SetUpStep> steps = EnumSet.copyOf(List.of(ofTable));
+        if (!graph.module().outside().exists(FencingRuntime.JOBS)) {
+            steps.add(SetUpStep.RUNTIME);
+        }
+        return steps;
     }
 
-    boolean hasFencedJob() {
-        return graph.inFilesWith("FencedJob").anyMatch(new FencedJobMethods(graph)::isJob);
+    boolean isTimer(Member member) {
+        return JobCode.of(graph.module()).calledAs(member).equals(Optional.of(JobCode.Kind.SCHEDULED));
+    }
+
+    Work workOf(Member member) {
+        if (isTimer(member)) {
+            return Work.TIMER;
+        }
+        return new PathMessages(graph).isAsynchronous(member) ? Work.TASK : Work.CALL;
     }
 
     /** Returns the step that gives a method its lease, and what that changes. */
-    String annotate(Member member) {
-        return "Annotate " + PathMessages.name(member) + " with " + annotation(member) + "." + changeResult(member)
-                + consequence(member);
+    String annotate(Member member, Work work) {
+        String name = PathMessages.name(member);
+        String annotation = annotation(member, work) + "." + consequence(member, work);
+        if (hasDeferredResult(member)
+                || graph.module().hasSupertype(member.className(), BackgroundWork::refusesProxy)) {
+            return "Move the work of " + name + " to a void method of another bean with " + annotation;
+        }
+        // After a commit, the finished transaction is still bound to the thread, and no job can start in it.
+        boolean followsCommit = FrameworkCalls.of(graph).runsAfterTransaction(member)
+                && work != Work.TASK
+                && new DeclaredTransactions(graph).of(member).isEmpty();
+        return "Annotate " + name + " with " + (followsCommit ? HandOffAdvice.suspending(false) + " and " : "")
+                + annotation;
     }
 
-    /** Returns the annotation for the method itself. */
-    String annotation(Member member) {
+    /** Returns the annotation for a method that the user has yet to write, and what it changes. */
+    String forNewMethod(String lease, Work work) {
+        return switch (work) {
+            case TIMER -> annotation(lease, "") + "." + ONE_AT_A_TIME;
+            case CALL -> annotation(lease, "WAIT") + ". All calls then take turns.";
+            case TASK -> annotation(lease + "-task", "WAIT") + "." + WITHOUT_KEY + READ_AGAIN;
+        };
+    }
+
+    private String annotation(Member member, Work work) {
+        // A task that had the name of its caller's lease would wait for that caller.
+        String name = lockName(member).orElseGet(() -> ownName(member) + (work == Work.TASK ? "-task" : ""));
         // A skipped run has no result to return.
-        String ifTaken = waits(member) ? "WAIT" : member.method().isVoid() ? "" : "THROW";
-        return annotation(lease(member) + key(member), ifTaken);
+        String ifTaken = waits(member, work) ? "WAIT" : member.method().isVoid() ? "" : "THROW";
+        return annotation(name + key(member), ifTaken);
     }
 
-    /** Returns what that annotation changes, after a space. */
-    String consequence(Member member) {
-        if (!key(member).isEmpty()) {
-            return " Calls with one key then take turns.";
-        } else if (waits(member)) {
-            return listens(member) ? ALL_CONSUMERS : ALL_CALLS;
+    private String consequence(Member member, Work work) {
+        if (takesData(member)) {
+            return (key(member).isEmpty() ? WITHOUT_KEY : " Calls with one key then take turns.")
+                    + (work == Work.TASK ? READ_AGAIN : "");
+        } else if (waits(member, work)) {
+            return " All calls then take turns, and one that has waited for maxWait throws.";
         } else if (!member.method().isVoid()) {
             return " An overlapping call then throws.";
         }
         return Initiators.of(graph).isCalledByRequest(member)
                 ? " Overlapping calls are then skipped, even that of a request, which still answers with success."
-                : ONE_INSTANCE;
+                : ONE_AT_A_TIME;
     }
 
-    /** Returns the alternative for work that a lease may harm, on a new line. It needs {@code Fence.TRANSACTION}. */
-    String withoutLease(Member member, List<String> tables) {
-        boolean onlyInserts = listens(member) && LeaseKeys.of(graph).onlyInserts(member);
-        // Waiting loses no work, so an exemption is worth its risk only if nothing can be overwritten.
-        if (waits(member) && !onlyInserts) {
-            return "";
-        }
-        String reason = onlyInserts
-                ? "because it only inserts"
-                : "if each instance must run it, as for data in memory or SKIP LOCKED";
-        return "\nOr, " + reason + ", give " + PathMessages.name(member) + " "
-                + PathMessages.language(member).nonJobWriter(tables, true)
-                + "." + WriterAdvice.effect(true) + " A stale run can then write; see 'explain scheduled-jobs'.";
-    }
-
-    /** Whether a skipped call would lose work that no other run does, such as a message or a task. */
-    private boolean waits(Member member) {
-        // A prototype bean has its arguments in its fields.
-        boolean isTask = JobCode.of(graph.module()).calledAs(member).isEmpty()
-                && (new PathMessages(graph).isAsynchronous(member)
-                        || Trees.hasAnnotation(member.in().type().annotations(), "Scope"));
-        return takesData(member) || listens(member) || isTask;
-    }
-
-    private boolean listens(Member member) {
-        return JobCode.of(graph.module()).calledAs(member).equals(Optional.of(JobCode.Kind.LISTENER));
+    private boolean waits(Member member, Work work) {
+        return work != Work.TIMER || takesData(member);
     }
 
     /** Returns the end of the lease's name, such as <code>-#{#id}</code>, or an empty text for a constant name. */
@@ -129,36 +155,12 @@ public record JobAdvice(CallGraph graph) {
                         each.in().type().name(), each.method().name()));
     }
 
-    /** Returns an annotation with which all calls take turns, and none is skipped. */
-    String takingTurns(Member member) {
-        return annotation(lease(member), "WAIT");
-    }
-
-    /** Returns the annotation for a method that the user has yet to write, and that does all of the member's work. */
-    String forLauncher(Member member) {
-        return annotation(lease(member), "");
-    }
-
-    /** Returns the fix for a loop or a callback, which cannot have the annotation itself. */
-    String moveOneUnit(Member member) {
-        String move = "Move one unit of the work to a method of another bean with ";
-        return graph.body(member).syntax().calls().stream().anyMatch(call -> BackgroundWork.takesItem(call.name()))
-                ? move + takingTurns(member) + "." + ALL_CALLS
-                : move + forLauncher(member) + "." + ONE_INSTANCE
-                        + " If each call has work of its own, add ifTaken = FencedJob.IfTaken.WAIT.";
-    }
-
     /** Whether the method returns a future, a stream or the like, which a job may not. */
     public boolean hasDeferredResult(Member member) {
         String result = graph.module().resultOf(member);
         return Stream.concat(Stream.of(result), graph.module().withSupertypes(result).stream())
                 .filter(type -> graph.module().type(type).isEmpty())
                 .anyMatch(Frameworks::isDeferredResult);
-    }
-
-    /** Returns what else must change before the method can have the annotation, as a sentence after a space. */
-    String changeResult(Member member) {
-        return hasDeferredResult(member) ? " Finish the work in that method, and let it return void." : "";
     }
 
     /** Whether the method's calls can differ in their work. */
@@ -179,10 +181,13 @@ public record JobAdvice(CallGraph graph) {
         return !isCommandLine && !BackgroundWork.describesRun(type) && !KotlinLibrary.isContinuation(type);
     }
 
-    private String lease(Member member) {
-        return lockName(member)
-                .orElseGet(() -> Names.snakeCase(PathMessages.name(member).replace(".", "_"))
-                        .replace('_', '-'));
+    /** Returns the name for a lease that covers all of a member's work. */
+    String lease(Member member) {
+        return lockName(member).orElseGet(() -> ownName(member));
+    }
+
+    static String ownName(Member member) {
+        return Names.snakeCase(PathMessages.name(member).replace(".", "_")).replace('_', '-');
     }
 
     /** Methods that share a lock must share a lease, because jobs with different names do not fence each other. */

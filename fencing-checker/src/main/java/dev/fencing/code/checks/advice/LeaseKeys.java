@@ -48,11 +48,6 @@ public final class LeaseKeys {
                 .orElse(Set.of(WrittenRows.UNKNOWN));
     }
 
-    boolean onlyInserts(Member member) {
-        Set<Rows> all = known.computeIfAbsent(member, search);
-        return !all.isEmpty() && all.stream().allMatch(Rows::areNew);
-    }
-
     /** Returns the end of the name, such as <code>-#{#event.customerId}</code>, or else an empty string. */
     String suffix(Member member) {
         Map<String, List<Rows>> byTable =

@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.JobAdvice.Work;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.Dispatch;
@@ -9,7 +9,6 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.NamedMethods;
 import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.Roles;
@@ -22,33 +21,30 @@ import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.ReportedPath;
-import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.message.Language;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Writes the one fix that most users need for the paths of a finding. The rule's page has the alternatives. */
+/**
+ * Chooses the fix for the paths of a finding, by the kind of work that begins them. If no action is safe for all such
+ * code, there is none. The rule's page has the other ways, and the exemptions.
+ */
 public final class PathFixes {
 
-    private static final int LISTED = 10;
+    /** A fix names at most this many methods. The next check names the rest. */
+    public static final int LISTED = 10;
 
     private static final String USE_POOL =
             "In a job, use the application's own DataSource, and take each connection inside the job.";
     private static final String CARRY_COROUTINE =
-            " For a coroutine, create its dispatcher in the job: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
-
-    private static final String PARTIAL_VIEW =
-            " If its callers are in other modules, leave this check to the Maven or Gradle plugin.";
+            "Create the coroutine's dispatcher in the job, and wait for the coroutine: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
 
     private final CallGraph graph;
     private final Contexts contexts;
@@ -56,18 +52,11 @@ public final class PathFixes {
     private final JobAdvice jobs;
     private final HandOffAdvice handOffs;
     private final Paths paths;
-    private final boolean seesBuild;
     private final boolean hasOnlyOwnClaims;
     private final Language language;
     private final WriterAdvice writers;
 
-    public PathFixes(
-            CallGraph graph,
-            Contexts contexts,
-            Paths paths,
-            boolean seesBuild,
-            boolean hasOnlyOwnClaims,
-            Language language) {
+    public PathFixes(CallGraph graph, Contexts contexts, Paths paths, boolean hasOnlyOwnClaims, Language language) {
         this.hasOnlyOwnClaims = hasOnlyOwnClaims;
         this.paths = paths;
         this.language = language;
@@ -77,7 +66,6 @@ public final class PathFixes {
         this.messages = new PathMessages(graph);
         this.jobs = new JobAdvice(graph);
         this.handOffs = new HandOffAdvice(graph);
-        this.seesBuild = seesBuild;
     }
 
     /**
@@ -85,151 +73,76 @@ public final class PathFixes {
      *
      * @param chain the steps of the first route, down to its write
      */
-    public String fix(List<ReportedPath> routes, List<PathStep> chain) {
+    public Fix fix(List<ReportedPath> routes, List<PathStep> chain) {
         ReportedPath route = routes.get(0);
         Reach reach = route.step().reach();
         if (reach.isCovered() && reach.table().hasEpochColumn()) {
+            String epoch = SpringPresence.of(graph).isAbsent(route.first().member())
+                    ? "execution.token().epoch()"
+                    : JobAdvice.CURRENT_EPOCH;
             return route.start() == Start.JOB || route.start().hasClaim()
-                    ? "Call a @FencedWrite method instead."
-                    : startJob(route) + " Call a @FencedWrite method instead of the writer, in a transaction and with "
-                            + (SpringPresence.of(graph).isAbsent(route.first().member())
-                                    ? "execution.token().epoch()."
-                                    : JobAdvice.CURRENT_EPOCH + "." + jobs.setUp());
+                    ? Fix.of("Call a @FencedWrite method instead.")
+                    : startJob(route, "")
+                            .then(Fix.of("Call a @FencedWrite method instead of the writer, in a transaction and with "
+                                    + epoch + "."));
         }
-        boolean unseen = !seesBuild
-                && !route.foreign()
-                && (route.start() == Start.UNKNOWN || route.start() == Start.UNCALLED)
-                && !EntryPoints.of(graph).mayBeJob(route.first().member());
-        return remedy(routes, chain)
-                + (unseen ? PARTIAL_VIEW : "")
-                + (language == Language.KOTLIN && startsCoroutine(chain) ? CARRY_COROUTINE : "");
+        return remedy(routes, chain);
     }
 
-    /**
-     * Returns the alternative to a claim check, for paths on which no claim is known. It names the methods where they
-     * begin, because a worker may run the code below those too.
-     */
-    public Optional<String> unlessWorker(List<ReportedPath> routes) {
-        if (!mayBeOtherCode(routes.get(0))) {
-            return Optional.empty();
-        }
-        List<ReportedPath> others = routes.stream().filter(this::mayBeOtherCode).toList();
-        Set<Member> withCallback = others.stream()
-                .filter(PathFixes::isCallback)
-                .map(each -> each.first().member())
-                .collect(Collectors.toSet());
-        // A callback that may also run in place has a second route, from the method around it.
-        List<String> methods = others.stream()
-                .filter(each ->
-                        isCallback(each) || !withCallback.contains(each.first().member()))
-                .map(this::beginning)
-                .distinct()
-                .toList();
-        String annotation = language.nonJobWriter(tables(routes.get(0).step()), !withCallback.isEmpty());
-        return Optional.of(annotation + " on " + listed(methods) + "." + WriterAdvice.effect(!withCallback.isEmpty()));
-    }
-
-    private boolean mayBeOtherCode(ReportedPath route) {
-        Member first = route.first().member();
-        return isCallback(route)
-                ? !Initiators.of(graph).of(first).contains(Initiators.Kind.WORKER)
-                        && !Links.of(graph)
-                                .above(EpochTypes.of(graph.module()).claimMethods().stream())
-                                .contains(first)
-                : !route.start().hasClaim() && !route.start().isBackground();
-    }
-
-    private static boolean isCallback(ReportedPath route) {
-        return route.start() == Start.ESCAPED || route.start() == Start.LISTENER;
-    }
-
-    /** An annotation on the method that registers a callback does not cover that callback. */
-    private String beginning(ReportedPath route) {
-        PathStep first = route.first();
-        if (route.start() != Start.ESCAPED || messages.isAsynchronous(first.member())) {
-            return PathMessages.name(first.member());
-        }
-        List<String> callees = ofSameCall(first)
-                .map(PathStep::next)
-                .flatMap(next -> next instanceof PathStep.Call call ? Stream.of(call.callee()) : Stream.empty())
-                .filter(writers::fits)
-                .distinct()
-                .map(PathMessages::name)
-                .toList();
-        if (callees.isEmpty()) {
-            return "a bean's method that the callback calls";
-        }
-        List<String> names = callees.stream().distinct().toList();
-        return (names.size() < callees.size() ? "each overload of " : "") + listed(names);
-    }
-
-    private static String listed(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
-                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
-    }
-
-    private boolean startsCoroutine(List<PathStep> chain) {
-        return messages.handOff(chain)
-                .flatMap(step -> new HandOffs(graph)
-                        .around(step.member(), step.at())
-                        .filter(call -> KotlinLibrary.startsCoroutine(
-                                graph.body(step.member()).owner(call), call.name())))
+    private boolean startsCoroutine(PathStep step) {
+        return new HandOffs(graph)
+                .around(step.member(), step.at())
+                .filter(call ->
+                        KotlinLibrary.startsCoroutine(graph.body(step.member()).owner(call), call.name()))
                 .isPresent();
     }
 
-    private String remedy(List<ReportedPath> routes, List<PathStep> chain) {
+    private Fix remedy(List<ReportedPath> routes, List<PathStep> chain) {
         ReportedPath route = routes.get(0);
-        Reach reach = route.step().reach();
-        boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
-        List<Member> handlers = (route.lacksLease() && !route.isMoved()) || route.start() == Start.ESCAPED
-                ? handlers(route)
-                : List.of();
-        if (!handlers.isEmpty() && !SpringPresence.of(graph).isAbsent(handlers.get(0))) {
-            return handlers.stream()
-                    .map(job -> route.start() == Start.LISTENER && !jobs.takesData(job)
-                            ? "Annotate " + PathMessages.name(job) + " with " + jobs.takingTurns(job) + "."
-                                    + JobAdvice.ALL_CONSUMERS
-                            : jobs.annotate(job))
-                    .sorted()
-                    .collect(Collectors.joining("\n"));
-        } else if (route.isMoved() && (route.lacksLease() || isWarning)) {
-            return reach.onJobConnection() || messages.isOnOtherPool(chain)
+        Member first = route.first().member();
+        Optional<Member> handler = handler(route, chain);
+        if (handler.isPresent()) {
+            Work work = route.start() == Start.LISTENER ? Work.CALL : Work.TIMER;
+            String each =
+                    "Give each job that " + PathMessages.name(first) + " runs a lease of its own. For the first, ";
+            return lease(route, handler.get(), each, () -> jobs.annotate(handler.get(), work));
+        } else if (route.isMoved() && (route.lacksLease() || route.verdict() == Reach.Verdict.UNKNOWN)) {
+            return route.step().reach().onJobConnection() || messages.isOnOtherPool(chain)
                     ? forEach(routes)
-                    : handOffs.ownLease(route.step().member());
+                    : handOver(route, chain);
         }
         // A job may trigger what looks like an entry point, such as its fallback or an entity listener.
-        if (!route.foreign()
-                && Set.of(Start.UNKNOWN, Start.REQUEST, Start.EVENT).contains(route.start())) {
-            Optional<String> inJob = handOffs.forEntryPoint(route.first().member());
-            if (inJob.isPresent()) {
-                return inJob.get() + (reach.isCovered() ? "" : "\nOr, if no job does, " + declare(route, chain, false));
-            }
+        Optional<String> inJob = !route.foreign()
+                        && Set.of(Start.UNKNOWN, Start.REQUEST, Start.EVENT).contains(route.start())
+                ? handOffs.forEntryPoint(first)
+                : Optional.empty();
+        if (inJob.isPresent()) {
+            return Fix.of(inJob.get());
         }
+        List<PathStep> below = chain.subList(1, chain.size());
         return switch (route.start()) {
-            case JOB -> stay(chain);
-            case ESCAPED -> escaped(route, chain);
-            case UNFENCED -> "Move the write out of runUnfenced.";
-            case UNPROXIED -> OrmMessages.allowProxy(route.step().member(), graph);
-            case CLAIMED, ASSUMED -> underClaim(route.first().member());
+            case JOB, ESCAPED -> handOver(route, chain);
+            case UNFENCED -> Fix.of("Move the write out of runUnfenced.");
+            case UNPROXIED -> Fix.of(OrmMessages.allowProxy(route.step().member(), graph));
+            case CLAIMED, ASSUMED -> Fix.of(underClaim(first));
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN ->
-                startJob(route)
-                        + (messages.handOff(chain.subList(1, chain.size())).isPresent()
-                                ? "\n" + stay(chain)
-                                : afterStart(route));
-            case NON_JOB, REQUEST, HANDLER, EVENT -> Names.capitalize(declare(route, chain, false));
-            case UNCALLED -> messages.isOnOtherPool(chain) ? USE_POOL : startJob(route);
+                messages.handOff(below).isPresent() ? handOver(route, below) : startJob(route, "");
+            case NON_JOB, REQUEST, HANDLER -> Fix.shared(Names.capitalize(declare(route, chain)));
+            // On its publisher's thread it could take no lease, and on another an exemption would let it write late.
+            case EVENT -> Fix.NONE;
+            case UNCALLED -> messages.isOnOtherPool(chain) ? Fix.of(USE_POOL) : startJob(route, "");
             case POSSIBLE, UNKNOWN -> ofUnknown(route, chain);
         };
     }
 
-    private String declare(ReportedPath route, List<PathStep> chain, boolean background) {
+    private String declare(ReportedPath route, List<PathStep> chain) {
         boolean needsJob = route.step().reach().cover() == Reach.Cover.NONE
                 && ofSameCall(route.step())
                         .anyMatch(each -> each.reach().cover() == Reach.Cover.IMPOSSIBLE
                                 && each.reach().onJobConnection());
         return needsJob
                 ? "give it a @NonJobWriter method of its own, because this call also reaches code that only a job may run."
-                : writers.declare(chain, route.steps().size() - 1, tables(route.step()), background);
+                : writers.declare(chain, route.steps().size() - 1, tables(route.step()));
     }
 
     private Stream<PathStep> ofSameCall(PathStep step) {
@@ -262,24 +175,26 @@ public final class PathFixes {
     }
 
     /** The fix keeps its condition, because declaring a job to be a non-job writer would leave it unfenced. */
-    private String ofUnknown(ReportedPath route, List<PathStep> chain) {
+    private Fix ofUnknown(ReportedPath route, List<PathStep> chain) {
         PathStep first = route.first();
-        String subject = "If " + (route.isMoved() ? PathMessages.name(first.member()) : "it");
+        Member member = first.member();
+        String subject = "If " + (route.isMoved() ? PathMessages.name(member) : "it");
         boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
         if (WriterAdvice.isGeneric(first)
-                && contexts.of(first.member()).stream().allMatch(each -> each.start() == Start.UNKNOWN)) {
-            return "Call this generic method only from jobs and non-job writers, or remove it if nothing calls it.";
-        } else if (EntryPoints.of(graph).mayBeJob(first.member())
-                || NamedMethods.of(graph).isInvoked(first.member())
+                && contexts.of(member).stream().allMatch(each -> each.start() == Start.UNKNOWN)) {
+            return Fix.of("Call this generic method only from jobs and non-job writers.");
+        } else if (member.isConstructor()) {
+            // It may write at startup, or only register a callback that any code runs later.
+            return Fix.NONE;
+        } else if (EntryPoints.of(graph).mayBeJob(member)
+                || NamedMethods.of(graph).isInvoked(member)
                 || route.start() == Start.POSSIBLE
-                || (!first.member().method().annotations().isEmpty() && servesFencedJob(first.member()))
-                || (isWarning && !writers.fits(first.member()))) {
-            return subject + " is a job, " + uncapitalize(startJob(route));
+                || (!member.method().annotations().isEmpty() && servesFencedJob(member))
+                || (isWarning && !writers.fits(member))) {
+            return startJob(route, subject + " is background work, ");
         }
-        return subject + " is not a job, "
-                + (isWarning
-                        ? writers.on(first.member(), first.reach(), tables(first), false)
-                        : declare(route, chain, false));
+        return Fix.shared(subject + " is not a job, "
+                + (isWarning ? writers.on(member, first.reach(), tables(first)) : declare(route, chain)));
     }
 
     /** A framework may call an annotated method for its neighbour, as it calls a fallback. */
@@ -287,174 +202,145 @@ public final class PathFixes {
         return Member.of(member.in()).stream().anyMatch(each -> Contexts.areFenced(contexts.of(each)));
     }
 
-    /** Returns the jobs that a dispatcher runs on the way to the writes, unless it also writes without them. */
-    private List<Member> handlers(ReportedPath route) {
-        Set<Member> found = new LinkedHashSet<>();
-        Set<PathStep.Call> seen = new HashSet<>();
-        Member entry = route.first().member();
-        Deque<PathStep> pending = paths.steps(entry).stream()
-                .filter(step -> step.at().span().equals(route.first().at().span()))
-                .collect(Collectors.toCollection(ArrayDeque::new));
-        while (!pending.isEmpty()) {
-            PathStep step = pending.pop();
-            if (!(step.next() instanceof PathStep.Call call)) {
-                return List.of();
-            } else if (new Dispatch(graph).runsJob(entry, step.member(), step.at(), call.callee())
+    /** Returns the job that a dispatcher runs. With one lease for the dispatcher, its jobs would skip each other. */
+    private Optional<Member> handler(ReportedPath route, List<PathStep> chain) {
+        if (route.start() != Start.ESCAPED && (!route.lacksLease() || route.isMoved())) {
+            return Optional.empty();
+        }
+        for (PathStep step : chain) {
+            if (step.next() instanceof PathStep.Call call
+                    && new Dispatch(graph).runsJob(route.first().member(), step.member(), step.at(), call.callee())
                     && Components.of(graph).mayIntercept(call.callee())
                     && ProxyTracer.of(graph)
                             .withoutProxy(
                                     step.member(), graph.body(step.member()).receiver(step.at()))
                             .isEmpty()) {
-                found.add(call.callee());
-            } else if (seen.add(call)) {
-                paths.continuing(call).forEach(pending::add);
+                return Optional.of(call.callee());
             }
         }
-        return List.copyOf(found);
+        return Optional.empty();
     }
 
     /** Many entry points share the finding, but each needs an annotation of its own. */
-    private String forEach(List<ReportedPath> routes) {
+    private Fix forEach(List<ReportedPath> routes) {
         List<String> names = routes.stream()
                 .map(each -> PathMessages.name(each.first().member()))
                 .distinct()
                 .toList();
+        String listed = String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
+                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
         ReportedPath route = routes.get(0);
-        return (route.lacksLease()
-                        ? "Give each of these jobs a lease: "
-                        : "Give a lease to those of these methods that are jobs: ")
-                + listed(names) + ". For the first, " + uncapitalize(startJob(route));
+        String all = route.lacksLease()
+                ? "Give each of these jobs a lease: "
+                : "Give a lease to those of these methods that are jobs: ";
+        return startJob(route, all + listed + ". For the first, ");
     }
 
-    private String escaped(ReportedPath route, List<PathStep> chain) {
-        PathStep first = route.first();
-        Set<Contexts.Context> callers = contexts.of(first.member());
-        if (Contexts.areFenced(callers)
-                || Contexts.areFenced(contexts.at(first.member(), first.at()))
-                || messages.isOnOtherPool(chain)) {
-            return stay(chain);
-        }
-        boolean byJob = Stream.concat(callers.stream(), contexts.at(first.member(), first.at()).stream())
-                .anyMatch(each -> each.isFenced() || each.start().isBackground());
-        boolean certain =
-                new HandOffs(graph).isCertain(first.member(), first.at()) || messages.isAsynchronous(first.member());
-        if (byJob && messages.handOff(chain).isPresent()) {
-            return callers.stream().anyMatch(each -> each.start().isBackground())
-                    ? handOffs.ownLease(first.member())
-                    : stay(chain);
-        }
-        boolean isStoredCallback = !certain
-                && (first.member().field().isPresent() || first.member().isConstructor());
-        return byJob || isStoredCallback
-                ? stay(chain)
-                : "If no job runs this code, "
-                        + (messages.isAsynchronous(first.member()) && writers.fits(first.member())
-                                ? writers.on(first.member(), first.reach(), tables(first), true)
-                                : declare(route, chain, certain));
-    }
-
-    /** Returns the lines after {@link #startJob}: what a first job needs, and the alternative without a lease. */
-    private String afterStart(ReportedPath route) {
-        Member member = route.first().member();
-        Reach reach = route.step().reach();
-        if (hasOnlyOwnClaims || reach.table().hasEpochColumn()) {
-            return "";
-        }
-        boolean hasSpring = !SpringPresence.of(graph).isAbsent(member);
-        String setUp = hasSpring ? jobs.setUpForTransaction(reach.table().requestsMayWrite()) : "";
-        // The exemption covers only a whole method, and must name all of its tables.
-        boolean isWholeMethod = !route.foreign() && route.start() != Start.STEP && !isPart(route);
-        if (!isWholeMethod || reach.cover() == Reach.Cover.IMPOSSIBLE) {
-            return setUp;
-        }
-        Stream<String> tables = paths.steps(member).stream().map(PathStep::table);
-        return setUp + jobs.withoutLease(member, tables.distinct().toList());
-    }
-
-    /** Returns how to keep a write in its job. */
-    private String stay(List<PathStep> chain) {
+    /**
+     * Returns the fix for a write that leaves its thread or its pool. A job carries its tasks, and so keeps them
+     * parallel and fenced. A task of other code gets a lease of its own.
+     */
+    private Fix handOver(ReportedPath route, List<PathStep> chain) {
         if (messages.isOnOtherPool(chain)) {
-            return USE_POOL;
+            return Fix.of(USE_POOL);
         }
-        return chain.stream()
+        Optional<PathStep> handOff = messages.handOff(chain);
+        Optional<Member> async = chain.stream()
                 .map(PathStep::member)
                 .filter(messages::isAsynchronous)
                 .findFirst()
-                .or(() -> messages.handOff(chain).flatMap(messages::inheritingAsync))
-                .map(handOffs::keepInJob)
-                .orElse(
-                        messages.handOff(chain)
-                                        .filter(step -> new HandOffs(graph).isCertain(step.member(), step.at()))
-                                        .isPresent()
-                                ? HandOffAdvice.CARRY
-                                : "In a job, make the call directly, instead of in a callback.");
+                .or(() -> handOff.flatMap(messages::inheritingAsync));
+        PathStep step = handOff.orElse(route.first());
+        Member from = async.orElse(step.member());
+        boolean isFenced =
+                Contexts.areFenced(contexts.of(from)) || Contexts.areFenced(contexts.at(step.member(), step.at()));
+        Optional<List<Member>> waiting = isFenced ? Optional.of(List.of()) : handOffs.waitingJobs(from);
+        boolean isTask = async.isPresent() || new HandOffs(graph).isCertain(from, step.at());
+        if (waiting.isEmpty()) {
+            // An unknown library may run its callback in place, where a lease could not start.
+            return isTask ? lease(route, from, "", () -> leaseTask(async, step)) : Fix.NONE;
+        }
+        Fix keep;
+        if (language == Language.KOTLIN && startsCoroutine(step)) {
+            keep = Fix.of(CARRY_COROUTINE);
+        } else if (isTask) {
+            keep = async.map(handOffs::carryCalls).orElseGet(HandOffAdvice::carryTasks);
+        } else {
+            keep = Fix.of("In the job, make the call directly, instead of in a callback.");
+        }
+        return waiting.get().stream()
+                .filter(job -> !EntryPoints.of(graph).isJob(job))
+                .limit(LISTED)
+                .map(timer -> lease(route, timer, "", () -> annotate(timer, Work.TIMER)))
+                .reduce(Fix.NONE, Fix::then)
+                .then(keep);
     }
 
-    private String startJob(ReportedPath route) {
-        Member member = route.first().member();
+    private String leaseTask(Optional<Member> async, PathStep step) {
+        // A method that the task calls may have other callers, in whose transactions no job can start.
+        return async.map(method -> annotate(method, Work.TASK))
+                .orElseGet(() -> "Move the task's work to a method of another bean with "
+                        + jobs.forNewMethod(nameOfPart(step), Work.TASK));
+    }
+
+    /** @param condition the beginning of the sentence, or an empty string */
+    private Fix startJob(ReportedPath route, String condition) {
+        // The method that begins a foreign path is not known, so neither is its kind of work.
+        return route.foreign() ? Fix.NONE : lease(route, route.first().member(), condition, () -> firstStep(route));
+    }
+
+    /** Returns the step that gives some work a lease, which needs {@code @FencedJob} only in a Spring application. */
+    private Fix lease(ReportedPath route, Member member, String condition, Supplier<String> inSpring) {
+        UnaryOperator<String> sentence = text ->
+                condition.isEmpty() ? text : condition + Character.toLowerCase(text.charAt(0)) + text.substring(1);
         if (hasOnlyOwnClaims && !route.step().reach().table().hasEpochColumn()) {
-            return "Check its claim in the transaction of this write. Code without a claim needs "
-                    + language.nonJobWriter(tables(route.step()), true) + "." + WriterAdvice.effect(true);
-        } else if (SpringPresence.of(graph).isAbsent(member)) {
-            return JobAdvice.WITHOUT_SPRING;
-        } else if (route.start() == Start.STEP) {
-            return "Launch the batch job in a method with " + jobs.forLauncher(member)
-                    + ", and run its steps on that thread." + JobAdvice.ONE_INSTANCE;
-        } else if (isPart(route)) {
-            return wholeCallback(route).map(jobs::annotate).orElseGet(() -> jobs.moveOneUnit(member));
+            return Fix.of(sentence.apply("Check its claim in the transaction of this write."));
         }
-        FencedJobMethods methods = new FencedJobMethods(graph);
-        if (methods.isLifecycleCallback(member)) {
-            return route.start() == Start.SHUTDOWN
-                    ? "Move the write into a @FencedJob method."
-                    : "Move the work into a @FencedJob method with " + language.startupListener() + ".";
-        } else if (graph.module().hasSupertype(member.className(), BackgroundWork::refusesProxy)) {
-            return "Move the work to a method of another bean with " + jobs.annotation(member) + "."
-                    + jobs.consequence(member);
-        } else if (route.foreign()) {
-            return "Annotate the method that begins the work, in the other module, with " + jobs.forLauncher(member)
-                    + ".";
-        }
-        return jobs.annotate(member)
-                + (methods.canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
+        return SpringPresence.of(graph).isAbsent(member)
+                ? Fix.of(sentence.apply(JobAdvice.WITHOUT_SPRING))
+                : withSetUp(route, sentence.apply(inSpring.get()));
     }
 
-    /** Returns the method of another bean that does all the work of a scheduled callback, as in {@code bean::run}. */
-    private Optional<Member> wholeCallback(ReportedPath route) {
+    private Fix withSetUp(ReportedPath route, String step) {
+        return Fix.shared(step).needing(jobs.setUp(route.step().reach().table()));
+    }
+
+    private String firstStep(ReportedPath route) {
         PathStep first = route.first();
-        if (route.start() != Start.SCHEDULED
-                || !(first.next() instanceof PathStep.Call next)
-                || !(first.at() instanceof Expression.Call call)) {
-            return Optional.empty();
+        Member member = first.member();
+        if (route.start() == Start.STEP) {
+            return "Launch the batch job, and run its steps, on the thread of a method with "
+                    + jobs.forNewMethod(jobs.lease(member), Work.TIMER);
+        } else if (isPart(route)) {
+            boolean takesItems = route.start() == Start.LISTENER
+                    || graph.body(member).syntax().calls().stream()
+                            .anyMatch(call -> BackgroundWork.takesItem(call.name()));
+            return "Move one unit of the work to a method of another bean with "
+                    + jobs.forNewMethod(nameOfPart(first), takesItems ? Work.CALL : Work.TIMER);
+        } else if (new FencedJobMethods(graph).isLifecycleCallback(member)) {
+            return "Move the work into a method "
+                    + (route.start() == Start.SHUTDOWN
+                            ? "of another bean with "
+                            : "with " + language.startupListener() + " and ")
+                    + jobs.forNewMethod(jobs.lease(member), Work.CALL);
         }
-        TypedBody body = graph.body(first.member());
-        boolean isAll = body.syntax().isReference(call)
-                || body.syntax()
-                        .enclosingClosure(call)
-                        .filter(closure -> body.syntax().calls().stream()
-                                .filter(each -> closure.span().contains(each.span()))
-                                .allMatch(each -> call.span().contains(each.span())))
-                        .isPresent();
-        FencedJobMethods methods = new FencedJobMethods(graph);
-        return Optional.of(next.callee())
-                .filter(callee -> isAll
-                        && callee.hasBody()
-                        && body.targets(call).contains(callee)
-                        && methods.canBeProxied(callee)
-                        && Components.of(graph).mayIntercept(callee)
-                        && ProxyTracer.of(graph)
-                                .withoutProxy(first.member(), body.receiver(call))
-                                .isEmpty());
+        return annotate(member, jobs.workOf(member));
+    }
+
+    private String annotate(Member member, Work work) {
+        return jobs.annotate(member, work)
+                + (new FencedJobMethods(graph).canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
+    }
+
+    /** Two callbacks of one method need different names, or each would be skipped while the other runs. */
+    private static String nameOfPart(PathStep step) {
+        return JobAdvice.ownName(step.next() instanceof PathStep.Call call ? call.callee() : step.member());
     }
 
     /** Whether the job is a loop or a callback within its method, or begins in a constructor. */
     private boolean isPart(ReportedPath route) {
         PathStep first = route.first();
         boolean isCallback = first.start().isPresent() && JobCode.covers(graph, first.member(), first.at());
-        return !route.foreign() && (isCallback || first.member().isConstructor());
-    }
-
-    private static String uncapitalize(String sentence) {
-        return Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
+        return isCallback || first.member().isConstructor();
     }
 }

@@ -92,12 +92,10 @@ public final class PredicateAdvice {
         if (widest == null) {
             return finding;
         }
-        String otherFence = " Or remove the predicate, and declare "
-                + Messages.otherFence(widest.table().name().toString()) + ".";
         String compare = "lock and count the rows first, and stop only if fewer were written.";
         Expected expected = expected(widest);
         if (expected == Expected.ANY && finding.fixKind().stopsJob()) {
-            return finding.advising("A count of 0 can be right here. In one transaction, " + compare + otherFence);
+            return finding.advising("A count of 0 can be right here. In one transaction, " + compare);
         } else if (finding.rule() != Rule.FencedResultIgnored
                 && finding.fixKind().stopsJob()
                 && widest.write() instanceof Write.Update) {
@@ -106,7 +104,7 @@ public final class PredicateAdvice {
         } else if (expected == Expected.ONE) {
             return finding;
         }
-        return adding(finding, "If 0 rows can be right, " + compare + (expected == Expected.ANY ? otherFence : ""));
+        return adding(finding, "If 0 rows can be right, " + compare);
     }
 
     private static Finding adding(Finding finding, String remark) {

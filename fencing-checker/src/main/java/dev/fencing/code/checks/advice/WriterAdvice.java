@@ -3,7 +3,6 @@ package dev.fencing.code.checks.advice;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Reach;
@@ -12,7 +11,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.message.Language;
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.table.FencedTable;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -42,11 +40,6 @@ public final class WriterAdvice {
                         + language.nonJobWriter(tables, false);
     }
 
-    /** Returns what the annotation switches off, as a sentence after a space. */
-    static String effect(boolean background) {
-        return background ? " " + SwitchedOff.LEASE : "";
-    }
-
     /** Whether the annotation may be suggested for a method. */
     boolean fits(Member member) {
         return beans.mayIntercept(member) && !new HandOffs(graph).startsWork(member);
@@ -58,7 +51,7 @@ public final class WriterAdvice {
      * @param chain the steps from the entry point to the write
      * @param reported the position in the chain of the step that has the finding
      */
-    String declare(List<PathStep> chain, int reported, List<String> tables, boolean background) {
+    String declare(List<PathStep> chain, int reported, List<String> tables) {
         Reach reach = chain.get(reported).reach();
         // The method of the finding is best, then those that call it, and then those that it calls.
         List<Member> candidates = IntStream.concat(
@@ -78,25 +71,15 @@ public final class WriterAdvice {
         }
         return candidates.isEmpty()
                 ? "move the write to a public method of another bean, and annotate that with "
-                        + language.nonJobWriter(tables, background) + "." + effect(background)
-                : on(candidates.get(0), reach, tables, background);
+                        + language.nonJobWriter(tables, false) + "."
+                : on(candidates.get(0), reach, tables);
     }
 
     /** Returns the advice for one method, without its capital letter. */
-    String on(Member member, Reach reach, List<String> tables, boolean background) {
-        if (isWriter(member) && !reach.isCovered()) {
-            return extend(member, tables) + ".";
-        }
-        boolean orClass = !reach.isCovered()
-                && !background
-                && JobCode.of(graph.module()).of(member).isEmpty()
-                && graph.module()
-                        .shared(
-                                Boolean.class,
-                                "starts no work " + member.className(),
-                                () -> Member.of(member.in()).stream().noneMatch(new HandOffs(graph)::startsWork));
-        return "annotate " + PathMessages.name(member) + (orClass ? " or its class" : "") + " with "
-                + language.nonJobWriter(tables, background) + "." + effect(background);
+    String on(Member member, Reach reach, List<String> tables) {
+        return isWriter(member) && !reach.isCovered()
+                ? extend(member, tables) + "."
+                : "annotate " + PathMessages.name(member) + " with " + language.nonJobWriter(tables, false) + ".";
     }
 
     /** Whether the table depends on a type argument, so that the method serves other tables too. */

@@ -9,7 +9,6 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.Deliveries;
-import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -17,6 +16,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.StatementRole;
@@ -74,8 +74,7 @@ final class ClaimlessAdvice {
                 && table.isPresent()
                 && !facts.comparedIn(member).isEmpty()) {
             return sourceOfEpoch(finding, member)
-                    .map(fix -> finding.saying(
-                                    finding.message(), finding.remedy().orElse("") + "\n" + fix)
+                    .map(fix -> finding.saying(finding.message(), finding.fix().then(fix))
                             .fixedBy(FixKind.GET_CLAIM));
         }
         return Optional.empty();
@@ -92,14 +91,14 @@ final class ClaimlessAdvice {
                 + PathMessages.language(member).array("\"" + table.name() + "\"") + ", reason = \"…\").";
     }
 
-    private Optional<String> sourceOfEpoch(Finding finding, Member member) {
+    private Optional<Fix> sourceOfEpoch(Finding finding, Member member) {
         Set<Member> callers = model.links().above(Stream.of(member));
         JobCode jobs = JobCode.of(graph.module());
         FencedJobMethods fenced = new FencedJobMethods(graph);
         List<Mention> origins = origins(facts.valuesAt(finding, member));
         if (fenced.isJob(member)
                 || (callers.stream().anyMatch(fenced::isJob) && origins.stream().anyMatch(this::isPosition))) {
-            return Optional.of("Pass the epoch of the job's lease: " + JobAdvice.CURRENT_EPOCH + ".");
+            return Optional.of(Fix.of("Pass the epoch of the job's lease: " + JobAdvice.CURRENT_EPOCH + "."));
         }
         Set<Member> reached = Worklist.closure(List.copyOf(callers), model::callees);
         boolean hasClaim =
@@ -111,13 +110,13 @@ final class ClaimlessAdvice {
                 ? Optional.empty()
                 : reached.stream().filter(this::runsClaim).findFirst();
         if (unmarked.isPresent()) {
-            return Optional.of((callers.contains(unmarked.get())
+            return Optional.of(Fix.of((callers.contains(unmarked.get())
                             ? "Move the claim into a method"
                             : "Annotate " + PathMessages.name(unmarked.get()))
                     + " with @ClaimStatement, and pass the epoch that it returns."
                     + facts.marks(facts.valuesAt(finding, member))
                             .map(marks -> " Also " + marks)
-                            .orElse(""));
+                            .orElse("")));
         }
         // Other code may claim the job, and hand its epoch over in a message or a queue.
         boolean mayBeHandedOver = graph.module().hasClaims() && origins.stream().noneMatch(this::isPosition);
@@ -134,21 +133,7 @@ final class ClaimlessAdvice {
                 .filter(new PathMessages(graph)::isAsynchronous)
                 .min(Comparator.comparing(PathMessages::name))
                 .orElse(starts.get(0));
-        boolean mayBeOwnClaim = origins.stream()
-                .anyMatch(each -> each.at() instanceof Expression.Call call
-                        && !graph.body(each.member()).targets(call).isEmpty());
-        // Declaring a clock, a constant or a message's position would only hide the mistake.
-        boolean mayBeToken = origins.stream().anyMatch(each -> each.at() instanceof Expression.Call)
-                && origins.stream()
-                        .noneMatch(each -> isPosition(each) || JavaTime.readsClock(Trees.methodOf(each.at())));
-        return Optional.of("No claim is known in this job. "
-                + new JobAdvice(graph).takeLease(start)
-                + (mayBeOwnClaim
-                        ? "\nIf your own SQL claims the job, declare its @ClaimTable and mark its method with @ClaimStatement instead."
-                        : "")
-                + (mayBeToken
-                        ? "\nTo keep your own lock, draw its token in a method with @ClaimStatement(externalArbiter = \"…\"); see 'explain own-lock'."
-                        : ""));
+        return Optional.of(new JobAdvice(graph).takeLease(start));
     }
 
     private boolean usesRuntime(Member member) {

@@ -128,10 +128,6 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
     /** Hibernate compares a detached copy with the current row, so a job's newer value counts as an edit. */
     private void checkCopies(Member member, Entity entity, FencedTable table) {
         TypedBody body = orm.graph().body(member);
-        // A job that changes the entity itself needs updatable columns.
-        String mapping = orm.entities().isForLockedLoad(entity, table)
-                ? ""
-                : " Or map each column that only jobs write with @Column(updatable = false).";
         for (Expression.Call save : saves(member, entity).toList()) {
             if (!isDetached(body, save) || !new OrmRules(orm).isNonJob(new Mention(member, save), table)) {
                 continue;
@@ -143,7 +139,7 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
                         + ".";
                 String fix =
                         "Load the entity and change it in one transaction, and create rows with EntityManager.persist.";
-                findings.add(member, Rule.MutableFencedEntity, save.span(), table.name(), message, fix + mapping);
+                findings.add(member, Rule.MutableFencedEntity, save.span(), table.name(), message, fix);
             }
         }
     }

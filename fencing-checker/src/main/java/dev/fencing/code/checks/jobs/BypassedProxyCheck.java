@@ -134,8 +134,7 @@ final class BypassedProxyCheck {
             String message = "The Quartz scheduler of " + PathMessages.name(found.setUp())
                     + " creates its jobs without a proxy. There, this @FencedJob runs without its lease";
             String fix =
-                    "Give the SchedulerFactoryBean Spring's own factory, with setJobFactory(new SpringBeanJobFactory())."
-                            + " Or move the @FencedJob to another bean, and call it from here.";
+                    "Give the SchedulerFactoryBean Spring's own factory, with setJobFactory(new SpringBeanJobFactory()).";
             report(
                     job,
                     job,

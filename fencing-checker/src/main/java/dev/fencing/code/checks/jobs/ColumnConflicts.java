@@ -7,10 +7,10 @@ import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.DetachedCopies;
 import dev.fencing.code.entity.NewRows;
 import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -18,6 +18,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -37,10 +38,9 @@ import java.util.stream.Stream;
  */
 record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, Entity entity, FencedTable table) {
 
-    /** Whether Hibernate writes no column of the entity but those that the sources change. */
-    boolean writesOnlyChanges() {
-        return FencedEntities.updatesDynamically(entity)
-                && orm.graph().module().type(entity.className()).isPresent()
+    /** Whether Hibernate, with {@code @DynamicUpdate}, writes no column but those that the sources change. */
+    boolean canWriteOnlyChanges() {
+        return orm.graph().module().type(entity.className()).isPresent()
                 && new AlwaysDirty(orm).of(entity).isEmpty()
                 && orm.changedByCallbacks(entity).findAny().isEmpty();
     }
@@ -57,11 +57,30 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
                 .findFirst();
     }
 
+    /** Whether a writer may do more to this table than insert rows, whatever it does to others. */
+    boolean mayEdit(Member writer) {
+        return Budget.separately(() -> code.below(List.of(writer)).stream().anyMatch(this::savesOldRow)
+                        || mayWrite(writer, column -> true))
+                .orElse(true);
+    }
+
+    private boolean savesOldRow(WritingCode.Writes writes) {
+        return ofTable(writes).anyMatch(call -> !NewRows.areSavedBy(orm, writes.member(), call, entity));
+    }
+
+    private Stream<Expression.Call> ofTable(WritingCode.Writes writes) {
+        return writes.saves().stream()
+                .filter(call ->
+                        orm.saved(orm.graph().body(writes.member()), call).containsKey(table));
+    }
+
+    /** A save writes only what has changed, but a delete concerns all columns. */
     private boolean mayWrite(Member writer, Predicate<String> columns) {
         List<WritingCode.Writes> reached = code.below(List.of(writer));
         return mergesCopy(reached)
                 || reached.stream()
                         .anyMatch(each -> each.writesUnknown()
+                                || ofTable(each).anyMatch(call -> ManagedEntities.deletes(call.name()))
                                 || each.changes().stream().anyMatch(change -> mayChange(change, columns))
                                 || each.statements().stream().anyMatch(found -> mayAssign(found, columns)));
     }
@@ -76,6 +95,7 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
 
     private boolean mayAssign(MethodWrites.Found statement, Predicate<String> columns) {
         return statement.mayWrite(table.name())
+                && !Writes.onlyInserts(statement.write())
                 && (!(statement.write() instanceof Write.Update update && Placeholders.hasNoGap(update))
                         || writes.assigned(statement, table.name()).anyMatch(columns));
     }
@@ -84,9 +104,8 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
         boolean detaches = reached.stream().anyMatch(WritingCode.Writes::detaches);
         for (WritingCode.Writes each : reached) {
             Member member = each.member();
-            for (Expression.Call call : each.saves()) {
-                if (orm.saved(orm.graph().body(member), call).containsKey(table)
-                        && !NewRows.areSavedBy(orm, member, call, entity)
+            for (Expression.Call call : ofTable(each).toList()) {
+                if (!NewRows.areSavedBy(orm, member, call, entity)
                         && (detaches || new DetachedCopies(orm, entity).mayReach(new Mention(member, call)))) {
                     return true;
                 }

@@ -26,6 +26,8 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
@@ -57,8 +59,7 @@ record CurrentJobCheck(CallGraph graph) {
                     && isRequired(body, call)
                     && runsAsItsCaller(body, call, Placements.of(graph).of(member, call))) {
                 startWithoutJob(new Step(member, "", true, isConditional(body, call)))
-                        .ifPresent(start ->
-                                findings.put(problem(call, start).in(member.in().file())));
+                        .ifPresent(start -> findings.put(finding(member, call, start)));
             }
         }
     }
@@ -244,7 +245,7 @@ record CurrentJobCheck(CallGraph graph) {
                                 && (place != Placement.ELSEWHERE || isTask));
     }
 
-    private Problem problem(Expression.Call call, Step step) {
+    private Finding finding(Member member, Expression.Call call, Step step) {
         Member start = step.member();
         boolean isRequest = graph.methodAnnotations(start).anyMatch(RequestHandlers::isHandler)
                 || Initiators.of(graph).areOnly(Initiators.Kind.REQUEST, start);
@@ -252,9 +253,11 @@ record CurrentJobCheck(CallGraph graph) {
         String effect = step.isCertain()
                 ? " reaches this code without a job, so there is no epoch, and it always throws."
                 : " may reach this code without a job. There is no epoch then, and it throws.";
-        String fix = isRequest
-                ? "Give the request a @NonJobWriter method that leaves the epoch column unchanged."
+        Fix fix = isRequest
+                ? Fix.of("Give the request a @NonJobWriter method that leaves the epoch column unchanged.")
                 : new JobAdvice(graph).takeLease(start);
-        return new Problem(rule, call.span(), PathMessages.name(start) + effect, fix).fixedBy(FixKind.GET_CLAIM);
+        return new Problem(rule, call.span(), PathMessages.name(start) + effect, fix.text())
+                .in(member.in().file())
+                .withFix(FixKind.GET_CLAIM, fix);
     }
 }

@@ -2,6 +2,7 @@ package dev.fencing.code.checks.jobs;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
@@ -35,6 +36,8 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayList;
@@ -45,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,11 +92,11 @@ final class LostUpdateCheck {
                     if (!reported.contains(table) && isExposed(member, site, entity)) {
                         undoneWriter(member, site, entity, table).ifPresent(writer -> {
                             reported.add(table);
+                            Finding finding = problem(site, entity, table, writer)
+                                    .formerly(otherChanges(member, sites, site, table))
+                                    .in(member.in().file());
                             findings.add(
-                                    findings.allowances(member),
-                                    problem(site, entity, table, writer)
-                                            .formerly(otherChanges(member, sites, site, table))
-                                            .in(member.in().file()));
+                                    findings.allowances(member), finding.advising(fix(member, sites, entity, table)));
                         });
                     }
                 }
@@ -138,12 +142,44 @@ final class LostUpdateCheck {
 
     /** Returns a non-job writer or a request whose edit a change can undo. */
     private Optional<Member> undoneWriter(Member member, Site site, Entity entity, FencedTable table) {
-        List<Member> handlers = requests(table);
-        Optional<Member> any = writers.among(handlers).or(() -> writers.of(entity, table));
-        ColumnConflicts conflicts = new ColumnConflicts(orm, writes, effects, entity, table);
-        return any.isPresent() && conflicts.writesOnlyChanges()
-                ? conflicts.writer(site.origin().change(), jobsAt(member, site).toList(), handlers)
+        ColumnConflicts conflicts = conflicts(entity, table);
+        Predicate<Member> edits = writer -> conflicts.mayEdit(writer) || writesIndirectly(writer, table);
+        Optional<Member> any = writers.among(requests(table), edits).or(() -> writers.of(entity, table, edits));
+        return any.isPresent() && FencedEntities.updatesDynamically(entity) && conflicts.canWriteOnlyChanges()
+                ? ofSameColumn(member, site, conflicts)
                 : any;
+    }
+
+    /** A trigger or a foreign key can change a row of the table when another table is written. */
+    private boolean writesIndirectly(Member writer, FencedTable table) {
+        return Links.of(orm.graph()).below(List.of(writer)).stream()
+                .flatMap(each -> paths.steps(each).stream())
+                .flatMap(step -> step.own().stream())
+                .anyMatch(write ->
+                        write.indirection().isPresent() && write.reach().table().equals(table));
+    }
+
+    private ColumnConflicts conflicts(Entity entity, FencedTable table) {
+        return new ColumnConflicts(orm, writes, effects, entity, table);
+    }
+
+    private Optional<Member> ofSameColumn(Member member, Site site, ColumnConflicts conflicts) {
+        return conflicts.writer(site.origin().change(), jobsAt(member, site).toList(), requests(conflicts.table()));
+    }
+
+    /** A lock needs a transaction, which can undo the healthy rows of a run or wait for itself. So none is advised. */
+    private Fix fix(Member member, List<Site> sites, Entity entity, FencedTable table) {
+        ColumnConflicts conflicts = conflicts(entity, table);
+        boolean differInColumns = !FencedEntities.updatesDynamically(entity)
+                && conflicts.canWriteOnlyChanges()
+                && sites.stream()
+                        .filter(site ->
+                                orm.changes().affected(site.origin().change()).contains(entity))
+                        .allMatch(site -> ofSameColumn(member, site, conflicts).isEmpty());
+        return differInColumns
+                ? Fix.shared(
+                        OrmMessages.updateDynamically(entity) + " Each then writes only the columns that it changes.")
+                : Fix.NONE;
     }
 
     /** Returns the handlers that write a table because of its {@code requestsMayWrite}. */
@@ -272,8 +308,6 @@ final class LostUpdateCheck {
                 "A job changes this " + name + " without a lock or a version, so it undoes what the "
                         + (requests(table).contains(writer) ? "request handler " : "@NonJobWriter ")
                         + PathMessages.name(writer) + " commits between the job's read and its write.",
-                Optional.of("Load " + name + " with @Lock(LockModeType.PESSIMISTIC_WRITE) in the job"
-                        + " and in the writer. Put that lock on a new finder. It fails outside a transaction, so make"
-                        + " both methods @Transactional if they are in none."));
+                Optional.empty());
     }
 }

@@ -9,7 +9,6 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.models.orm.PersistenceContextCalls;
@@ -35,7 +34,8 @@ final class WritingCode {
     /**
      * The writes of one member.
      *
-     * @param writesUnknown whether it deletes an entity, or has a statement that cannot be read
+     * @param saves the calls that save or delete an entity
+     * @param writesUnknown whether it has a statement that cannot be read
      * @param detaches whether it clears the persistence context
      */
     record Writes(
@@ -99,8 +99,6 @@ final class WritingCode {
         for (Expression.Call call : body.syntax().calls()) {
             if (SavingCalls.saves(body, call)) {
                 saves.add(call);
-                // A save writes only what has changed, but a delete concerns all columns.
-                writesUnknown |= ManagedEntities.deletes(call.name());
             } else if (isStatement(body, call)) {
                 Optional<List<MethodWrites.Found>> sent = sentBy(body, call);
                 sent.ifPresent(statements::addAll);

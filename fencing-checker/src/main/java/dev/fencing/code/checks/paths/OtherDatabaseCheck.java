@@ -108,8 +108,7 @@ public final class OtherDatabaseCheck {
                 String message = cause.subject() + (cause.isCertain() ? " sends" : " may send")
                         + " a write of the fenced table " + table + " to another pool than that of the lease of "
                         + PathMessages.name(each.job()) + ". A lease fences only its own database.";
-                String fix = "Use the epoch predicate for " + table
-                        + ". Or give its database a lease table, and choose that database before you call the job.";
+                String fix = "Use the epoch predicate for " + table + ", which needs no lease in its database.";
                 findings.add(cause.member(), each.rule(), cause.at(), table, message, fix);
             }
             each.write()

@@ -39,7 +39,6 @@ import dev.fencing.rule.Interleaving;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.message.Language;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -94,9 +93,8 @@ public final class PathCheck {
      * Creates the check.
      *
      * @param checksEveryFile whether a path may be left to the file of its write
-     * @param seesBuild whether all modules are in view, which they are not in javac
      */
-    public PathCheck(OrmAnalysis orm, Paths paths, CheckedWrites checked, boolean checksEveryFile, boolean seesBuild) {
+    public PathCheck(OrmAnalysis orm, Paths paths, CheckedWrites checked, boolean checksEveryFile) {
         this.checked = checked;
         this.orm = orm;
         this.checksEveryFile = checksEveryFile;
@@ -106,7 +104,7 @@ public final class PathCheck {
         this.descriptions = new PathEvidence(orm, paths);
         this.rules = new OrmRules(orm);
         this.messages = new PathMessages(graph);
-        this.fixes = language -> new PathFixes(graph, contexts, paths, seesBuild, checked.isOnlyFence(), language);
+        this.fixes = language -> new PathFixes(graph, contexts, paths, checked.isOnlyFence(), language);
     }
 
     /** Adds the findings and writes of a file, and returns its entry points. */
@@ -278,7 +276,7 @@ public final class PathCheck {
                 .count();
         Finding finding = at.saying(
                         messages.message(route, chain(route), subject, entryPoints) + messages.ifUnused(routes),
-                        forOwnWorker(route).orElseGet(() -> fix(routes)))
+                        forOwnWorker(route).map(Fix::of).orElseGet(() -> fix(routes)))
                 .along(evidence);
         return routes.stream().anyMatch(this::needsOnlyAttribute) ? finding.fixedBy(FixKind.ADMIT_REQUESTS) : finding;
     }
@@ -341,14 +339,8 @@ public final class PathCheck {
                     .along(descriptions.of(routes));
         }
         Gap fault = gapOf(route);
-        Fix fix = Fix.of(fault.fix());
-        if (fault.fixKind() == FixKind.ADD_CHECK) {
-            Optional<String> other =
-                    fixes.apply(PathMessages.language(step.member())).unlessWorker(routes);
-            fix = other.isPresent() ? fix.and(Fix.Caller.NO_JOB, other.get()) : fix;
-        }
         Finding finding = at.saying(subject + ", but " + fault.problem() + calls + ".", fault.fix())
-                .withFix(fault.fixKind(), fix)
+                .fixedBy(fault.fixKind())
                 .depending(fault.check()
                         .map(method -> CausalLinks.onCheckIn(method, graph))
                         .orElse(Causality.NONE))
@@ -371,18 +363,19 @@ public final class PathCheck {
         return isStored && gap.kind() == GapKind.NO_CHECK ? GapKind.STORED_FUNCTION.of(PathMessages.name(first)) : gap;
     }
 
-    /** Names each remedy that some of the routes need. */
-    private String fix(List<ReportedPath> routes) {
-        Collection<List<ReportedPath>> byNeed = routes.stream()
+    /** Names each remedy that some of the routes need. Tasks that share a finding each need their own. */
+    private Fix fix(List<ReportedPath> routes) {
+        Map<Object, List<ReportedPath>> byNeed = routes.stream()
                 .filter(route -> table(route).equals(table(routes.get(0))))
-                .collect(Collectors.groupingBy(PathCheck::need, LinkedHashMap::new, Collectors.toList()))
-                .values();
-        return byNeed.stream()
-                .map(group -> fixes.apply(
-                                PathMessages.language(group.get(0).step().member()))
-                        .fix(group, chain(group.get(0))))
-                .distinct()
-                .collect(Collectors.joining(" For the other callers: "));
+                .collect(Collectors.groupingBy(
+                        route -> route.start() == Start.ESCAPED ? route.first().key() : need(route),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        PathFixes own = fixes.apply(PathMessages.language(routes.get(0).step().member()));
+        return byNeed.values().stream()
+                .limit(PathFixes.LISTED)
+                .map(group -> own.fix(group, chain(group.get(0))))
+                .reduce(Fix.NONE, Fix::then);
     }
 
     private static Need need(ReportedPath route) {

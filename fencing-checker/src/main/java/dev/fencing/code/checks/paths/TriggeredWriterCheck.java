@@ -246,7 +246,7 @@ public final class TriggeredWriterCheck {
         TableName table = write.reach().table().name();
         String fix = write.reach().table().hasEpochColumn()
                 ? "Make this write in the job itself, with a @FencedWrite method."
-                : "Move this write into the job, under its @FencedJob and on its thread. If a stale write does no harm, give the @NonJobWriter background = true.";
+                : "Move this write into the job, under its @FencedJob and on its thread.";
         if (job.isError()) {
             String message = "This call makes " + PathMessages.name(write.member()) + " write the fenced table " + table
                     + " on another thread, outside any job. The @NonJobWriter on the way checks no lease.";

@@ -57,6 +57,7 @@ public final class StaleInputCheck {
     private final Declarations declarations;
     private final MethodSummaries summaries;
     private final InputReads reads;
+    private final RowKeys keys;
     private final boolean hasOwnLock;
     private final Fixpoint<StaleCall, Boolean> storing = new Fixpoint<>(
             call -> Set.of(Budget.separately(() -> storesArgument(call)).orElse(false)));
@@ -66,6 +67,7 @@ public final class StaleInputCheck {
         this.declarations = declarations;
         this.summaries = summaries;
         this.reads = new InputReads(module, summaries);
+        this.keys = new RowKeys(module, declarations, summaries);
         this.hasOwnLock = EpochTypes.of(module).claimMethods().stream()
                 .anyMatch(each -> module.methods().externalArbiter(each).isPresent());
     }
@@ -183,6 +185,8 @@ public final class StaleInputCheck {
                             Objects.requireNonNull(body.calls().get(call)))) {
                 clean.add(call.span());
                 call.arguments().forEach(key -> identifiers.add(SourceText.compact(body.file(), key.span())));
+            } else if (each instanceof Expression.Call call && isInside(call, leased) && looksUpKey(body, call)) {
+                clean.add(call.span());
             }
         }
         Statement code = body.code().get(0);
@@ -190,6 +194,19 @@ public final class StaleInputCheck {
                 .filter(each -> identifiers.contains(SourceText.compact(body.file(), each.span())))
                 .forEach(each -> clean.add(each.span()));
         return new Taint(code, variables, sources, clean);
+    }
+
+    /** Whether another bean is asked about a row that this body updates, as in {@code supplier.count(id)}. */
+    private boolean looksUpKey(MethodState body, Expression.Call call) {
+        List<String> ofVariables = call.arguments().stream()
+                .filter(argument -> Trees.find(argument, Expression.Name.class)
+                        .anyMatch(name -> body.types().syntax().variable(name).isPresent()))
+                .map(argument -> SourceText.compact(body.file(), argument.span()))
+                .toList();
+        return !ofVariables.isEmpty()
+                && body.types().field(body.types().receiver(call)).isPresent()
+                && body.types().syntax().isUsed(call)
+                && keys.in(body).containsAll(ofVariables);
     }
 
     private Stream<Expression> stores(MethodState body, Stale stale, List<Span> leased) {

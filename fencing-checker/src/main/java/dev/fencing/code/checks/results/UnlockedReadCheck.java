@@ -146,9 +146,8 @@ public final class UnlockedReadCheck {
     private static Problem problem(Span write, TableName table) {
         String message = "This write stores a value computed from an unlocked read of " + table
                 + ", so an update between the two is lost.";
-        String fix =
-                "Lock the row when you read it, in the transaction of this write: with FOR UPDATE in SQL, or PESSIMISTIC_WRITE in JPA.";
-        return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.of(fix));
+        // A lock needs a transaction, which changes where the job commits. The rule's page gives the choices.
+        return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.empty());
     }
 
     private List<RowAccess> direct(MethodState body, Expression call) {

@@ -1,0 +1,22 @@
+package dev.fencing.rule;
+
+/** What an application needs for its first {@code @FencedJob}, in the order of the steps. For internal use. */
+public enum SetUpStep {
+    RUNTIME("Add the dependency dev.fencing:fencing-runtime-core."),
+    /** The epochs of the predicate must come from one counter. */
+    SHARED_COUNTER("Set fencing.runtime.shared-counter=job_epoch."),
+    LEASE_TABLE("For the lease table, run mvn fencing:migration, or without migrations set"
+            + " fencing.runtime.create-lease-table=true."),
+    /** Without {@code requestsMayWrite}, the goal would also add guards, which refuse unprepared writers. */
+    LEASE_TABLE_WITHOUT_GUARDS("For the lease table, run mvn fencing:migration -Dfencing.guardMode=none.");
+
+    private final String text;
+
+    SetUpStep(String text) {
+        this.text = text;
+    }
+
+    public String text() {
+        return text;
+    }
+}

@@ -1,0 +1,54 @@
+package dev.fencing.driver.find;
+
+import dev.fencing.driver.FrontEnd;
+import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.input.Inputs;
+import dev.fencing.input.MigrationTools;
+import dev.fencing.input.config.Setting;
+import dev.fencing.migration.LeaseTable;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.SetUpStep;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The steps of the set-up that a build has behind it, which no fix should ask for. */
+final class DoneSetUp {
+
+    private final Set<SetUpStep> done = EnumSet.noneOf(SetUpStep.class);
+
+    void add(LoadedModule module) {
+        MigrationTools tools = module.inputs().tools();
+        // Maven and Gradle also know the scope "runtime", and the dependencies of the other modules.
+        if (module.config().frontEnd() != FrontEnd.COMMAND_LINE
+                && !module.module().lacksRuntime()) {
+            done.add(SetUpStep.RUNTIME);
+        }
+        if (tools.sharedCounter().isPresent()) {
+            done.add(SetUpStep.SHARED_COUNTER);
+        }
+        if (tools.createsLeaseTable() || namesLeaseTable(module.inputs())) {
+            done.add(SetUpStep.LEASE_TABLE);
+            done.add(SetUpStep.LEASE_TABLE_WITHOUT_GUARDS);
+        }
+    }
+
+    Finding removeFrom(Finding finding) {
+        Set<SetUpStep> missing = EnumSet.complementOf(EnumSet.copyOf(done));
+        missing.retainAll(finding.fix().setUp());
+        return missing.equals(finding.fix().setUp())
+                ? finding
+                : finding.advising(finding.fix().needing(missing));
+    }
+
+    private static boolean namesLeaseTable(Inputs inputs) {
+        String name = inputs.tools().leaseTable().map(Setting::withDefaults).orElse(LeaseTable.DEFAULT_NAME);
+        Pattern table = Pattern.compile(name, Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
+        return Stream.concat(
+                        inputs.scripts().stream(),
+                        inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.texts().stream()))
+                .anyMatch(script -> table.matcher(script.text().text()).find());
+    }
+}
