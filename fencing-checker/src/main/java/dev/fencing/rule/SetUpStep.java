@@ -8,12 +8,21 @@ public enum SetUpStep {
     LEASE_TABLE("For the lease table, run mvn fencing:migration, or without migrations set"
             + " fencing.runtime.create-lease-table=true."),
     /** Without {@code requestsMayWrite}, the goal would also add guards, which refuse unprepared writers. */
-    LEASE_TABLE_WITHOUT_GUARDS("For the lease table, run mvn fencing:migration -Dfencing.guardMode=none.");
+    LEASE_TABLE_WITHOUT_GUARDS("For the lease table, run mvn fencing:migration -Dfencing.guardMode=none, or without"
+            + " migrations set fencing.runtime.create-lease-table=true."),
+    /** The runtime creates no table for a shared counter. */
+    LEASE_TABLE_WITH_COUNTER(
+            "For the lease table and the counter, run mvn fencing:migration -Dfencing.guardMode=none.");
 
     private final String text;
 
     SetUpStep(String text) {
         this.text = text;
+    }
+
+    /** Whether a later way to get the lease table also does this step. */
+    public boolean isCoveredBy(SetUpStep other) {
+        return compareTo(LEASE_TABLE) >= 0 && compareTo(other) < 0;
     }
 
     public String text() {

@@ -241,7 +241,7 @@ final class RemedyTest {
         assertThat(result.findings()).hasSize(2);
         assertThat(result.findings().get(0).message()).contains("its target stock does not expose writer_epoch");
         assertThat(result.findings().get(1).remedy())
-                .hasValue("Write to inventory directly, or make stock expose writer_epoch.");
+                .hasValue("Write to inventory directly, because stock does not expose writer_epoch.");
     }
 
     @Test

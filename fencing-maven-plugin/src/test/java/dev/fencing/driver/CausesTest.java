@@ -61,7 +61,9 @@ final class CausesTest extends CheckedFolder {
         callers(12, "Mail mail; @Scheduled void run() { mail.send(); }");
         assertThat(found()).singleElement().satisfies(finding -> {
             assertThat(finding.message()).contains("pool.execute() in Mail.send", "12 entry points");
-            assertThat(finding.remedy().orElseThrow()).contains("@FencedJob").doesNotContain("background = true");
+            assertThat(finding.remedy().orElseThrow())
+                    .contains("Give a lease to each of these jobs: Caller0.run", "and 2 more", "CurrentJob.carry(task)")
+                    .doesNotContain("@NonJobWriter");
         });
 
         bean("Mail", "Task task; Executor pool; void send() { pool.execute(() -> task.close()); }");
@@ -79,7 +81,7 @@ final class CausesTest extends CheckedFolder {
         callers(4, "java.util.List<Object> rows; @Scheduled void run() { store.merge(rows.get(0)); }");
         bean("Nightly", "Store store; @Scheduled void run() { store.merge(new Parcel()); }");
         assertThat(found()).extracting(Finding::path).containsExactly("src/Nightly.java", "src/Store.java");
-        assertThat(found().get(1).remedy().orElseThrow()).contains("Give each of these jobs a lease");
+        assertThat(found().get(1).remedy().orElseThrow()).contains("Give a lease to each of these jobs");
 
         bean("Store", merge.formatted("@SuppressWarnings(\"UnverifiableWrite\")"));
         assertThat(found()).extracting(Finding::path).containsExactly("src/Nightly.java");
@@ -91,10 +93,7 @@ final class CausesTest extends CheckedFolder {
                 "src/Store.java",
                 "class Store { org.springframework.jdbc.core.JdbcTemplate t; void close() { t.update(\"DELETE FROM parcel\"); } }");
         bean("Desk", "Store store; @PostMapping public void edit() { store.close(); }");
-        assertThat(remedies(parcels()))
-                .singleElement()
-                .asString()
-                .startsWith("Annotate Desk.edit or its class with @NonJobWriter");
+        assertThat(remedies(parcels())).singleElement().asString().startsWith("Annotate Desk.edit with @NonJobWriter");
 
         bean("Nightly", "@FencedJob(\"a\") public void run() {}");
         bean("Desk", "Store store; Nightly job; @PostMapping public void edit() { store.close(); job.run(); }");

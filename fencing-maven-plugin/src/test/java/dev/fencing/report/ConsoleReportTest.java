@@ -26,7 +26,8 @@ class ConsoleReportTest {
                         db/V1__x.sql:2:2: error: [MissingEpochPredicate] inventory is written without its epoch
                             \tUPDATE inventory SET quantity = 0;
                             \t^
-                          fix: add AND writer_epoch < :epoch""");
+                          fix: add AND writer_epoch < :epoch
+                          see: mvn fencing:explain -Dpage=MissingEpochPredicate""");
     }
 
     @Test
@@ -115,7 +116,7 @@ class ConsoleReportTest {
         List<Message> messages =
                 ConsoleReport.of(Report.of(new CheckResult(unknown, List.of()), files, Reports.coverage()));
 
-        assertThat(messages).hasSize(4);
+        assertThat(messages).hasSize(3);
         assertThat(messages.get(0).text())
                 .startsWith("a.sql:1:1: error")
                 .contains("""
@@ -156,7 +157,7 @@ class ConsoleReportTest {
         List<Message> messages =
                 ConsoleReport.of(Report.of(new CheckResult(findings, List.of()), files, Reports.coverage()));
 
-        assertThat(messages).hasSize(5);
+        assertThat(messages).hasSize(4);
         assertThat(messages.get(0).text())
                 .contains("also: 4 more UnfencedWrite findings that lead to Dao.close, in 4 files:");
         assertThat(messages.get(1).text()).startsWith("F.java").doesNotContain("also:");
@@ -167,12 +168,12 @@ class ConsoleReportTest {
         List<Message> messages = ConsoleReport.of(
                 Reports.of(Map.of("data.sql", "UPDATE a;\n".repeat(26), "fix.sql", "UPDATE a;\nUPDATE b;")));
 
-        assertThat(messages).hasSize(6);
+        assertThat(messages).hasSize(5);
         assertThat(messages.get(0).text())
                 .startsWith("data.sql:1:1: error")
                 .endsWith(
                         "also: 25 more MissingEpochPredicate findings for inventory in this file, on lines 2, 3, 4, 5, 6, 7, 8, 9, 10, 11 and 15 more");
-        assertThat(messages.get(5).text()).endsWith("28 errors.");
+        assertThat(messages.get(4).text()).endsWith("28 errors.");
     }
 
     @Test

@@ -94,7 +94,7 @@ final class SqlTextChecker {
                             use.at(),
                             "The SQL executed here is unknown, so it may write a fenced table.",
                             text.parameters().isEmpty()
-                                    ? "Use constant SQL, or build it in this method, where no other code can change it."
+                                    ? "Build the SQL from constants in this method, where no other code can change it."
                                     : "Annotate the parameter that has the SQL with @ExecutesSql, so that the callers are checked.")
                     .in(file));
         }

@@ -73,13 +73,12 @@ public final class MappedTables {
             return Optional.empty();
         }
         String own = new PrimaryNames(mappings).provisional(type);
-        return Optional.of(
-                new Mistake(
-                        at.get(),
-                        name + " maps the table " + own + ", but declares "
-                                + others.stream().map(TableName::toString).collect(Collectors.joining(" and "))
-                                + ", so this does not protect its rows.",
-                        "Use the table's real name in both the mapping and the declaration. If you mean another table, declare it on a class that is not an entity."));
+        return Optional.of(new Mistake(
+                at.get(),
+                name + " maps the table " + own + ", but declares "
+                        + others.stream().map(TableName::toString).collect(Collectors.joining(" and "))
+                        + ", so this does not protect its rows.",
+                "Use the table's real name in both the mapping and the declaration."));
     }
 
     /** Returns a note for each class whose declarations may not protect its rows, unless it gets a finding. */

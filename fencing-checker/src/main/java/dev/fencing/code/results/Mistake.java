@@ -12,13 +12,13 @@ public enum Mistake {
             "Stop the job if it is 0 or false."),
     COMBINED(
             "is combined with other results, so that one applied write hides a rejected one",
-            "Test each result, or compare the sum with the expected total."),
+            "Test each result by itself."),
     INVERTED("is tested so that only an applied write fails", "Also stop the job if no row was written."),
     ASSERTED("is tested only by an assert, which is usually disabled", "Replace the assert with an if that throws."),
     SOME_PATHS("is tested on only some paths", "Test it directly after the write, before any other condition."),
     OVERWRITTEN("is overwritten before it is tested", "Test it before the next assignment."),
     LOGGED("is only logged", "Also stop the job if no row was written."),
-    UNUSED("is never tested", "Return it, or stop the job if no row was written.");
+    UNUSED("is never tested", "Stop the job if no row was written.");
 
     private final String description;
     private final String fix;

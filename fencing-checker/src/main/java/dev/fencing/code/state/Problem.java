@@ -61,7 +61,7 @@ public record Problem(
                 marked.span(),
                 "The callers of this code do not see the @FencingEpoch of '" + marked.name()
                         + "', so they can pass any number.",
-                "Let them call a method of your own class or interface that marks this parameter, or pass a record with a @FencingEpoch component instead of the number.");
+                "Let them call a method of your own class or interface that marks this parameter.");
     }
 
     public Problem fixedBy(FixKind kind) {

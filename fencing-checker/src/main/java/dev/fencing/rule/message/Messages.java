@@ -83,7 +83,7 @@ public final class Messages {
         return Diagnostic.of(
                 Rule.UnverifiableSql,
                 "The SQL executed here cannot be determined and may write a fenced table.",
-                "Use constant SQL with bind parameters, or at least a constant verb and table name.");
+                "Use constant SQL with bind parameters.");
     }
 
     public static Diagnostic outsideFencedWrite(String kind, FencedTable table, SqlOrigin.Code origin) {
@@ -97,9 +97,10 @@ public final class Messages {
             advice = annotate(method.get(), annotation, origin.notation());
         } else if (method.isEmpty() && !table.hasEpochColumn()) {
             advice = Advice.of(
-                    "Move it into " + (table.repository().isEmpty() ? "a @FencedJob method, or " : "") + "a @"
-                            + annotation + " method" + ofRepository
-                            + " that takes a FencedTransaction. If no job runs this code, declare it with @NonJobWriter.");
+                    table.repository().isEmpty()
+                            ? "Move it into a @FencedJob method."
+                            : "Move it into a @" + annotation + " method" + ofRepository
+                                    + " that takes a FencedTransaction.");
         } else {
             advice = Advice.of("Move it into a method annotated @" + annotation + ofRepository + " that takes ")
                     .append(EPOCH_PARAMETER)
@@ -238,8 +239,8 @@ public final class Messages {
 
     /** Returns the advice for a write through a view that hides the epoch column. */
     public static Advice throughView(FencedTable table, TableName view) {
-        return Advice.of("Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn()
-                        + ".")
+        return Advice.of("Write to " + table.name() + " directly, because " + view + " does not expose "
+                        + table.epochColumn() + ".")
                 .keyed("view", view);
     }
 

@@ -38,12 +38,10 @@ public final class PrintedFixes {
 
     /** Returns the steps of the set-up that those fixes need, for the end of the output. */
     public Optional<String> setUp() {
-        if (setUp.contains(SetUpStep.LEASE_TABLE_WITHOUT_GUARDS)) {
-            setUp.remove(SetUpStep.LEASE_TABLE);
-        }
         return setUp.isEmpty()
                 ? Optional.empty()
                 : Optional.of(setUp.stream()
+                        .filter(step -> setUp.stream().noneMatch(step::isCoveredBy))
                         .map(SetUpStep::text)
                         .collect(Collectors.joining(" ", "Your first @FencedJob needs a set-up. ", "")));
     }

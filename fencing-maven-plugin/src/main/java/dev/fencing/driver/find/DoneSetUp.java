@@ -29,9 +29,10 @@ final class DoneSetUp {
         if (tools.sharedCounter().isPresent()) {
             done.add(SetUpStep.SHARED_COUNTER);
         }
-        if (tools.createsLeaseTable() || namesLeaseTable(module.inputs())) {
-            done.add(SetUpStep.LEASE_TABLE);
-            done.add(SetUpStep.LEASE_TABLE_WITHOUT_GUARDS);
+        if (namesLeaseTable(module.inputs())) {
+            done.addAll(EnumSet.range(SetUpStep.LEASE_TABLE, SetUpStep.LEASE_TABLE_WITH_COUNTER));
+        } else if (tools.createsLeaseTable()) {
+            done.addAll(EnumSet.of(SetUpStep.LEASE_TABLE, SetUpStep.LEASE_TABLE_WITHOUT_GUARDS));
         }
     }
 

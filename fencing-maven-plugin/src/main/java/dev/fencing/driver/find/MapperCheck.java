@@ -257,7 +257,7 @@ final class MapperCheck {
     /** The callers of a statement are followed through its method, so without one no annotation can settle it. */
     private CheckResult withoutMethod(MapperStatement statement, CheckResult found) {
         String fix = "The interface does not declare " + statement.method() + ". Declare that method, so that its"
-                + " callers are checked, or delete the statement if nothing runs it.";
+                + " callers are checked.";
         return Results.map(
                 found,
                 each -> jobStatements.needsJob(new CheckResult(List.of(each), List.of()))

@@ -5,6 +5,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.execution.Dispatch;
 import dev.fencing.code.execution.FencedJobMethods;
+import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
@@ -100,14 +101,14 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
                 : name + " with Fence.TRANSACTION (as an option, " + name + ":-:TRANSACTION:requestsMayWrite)";
     }
 
-    /** Names only one timer. The fixes of other jobs depend on their paths, which the next check follows. */
+    /** Names only one job, because each needs its own explanation. The others are left to the next check. */
     private Fix lease(Set<Member> callers) {
         JobAdvice advice = new JobAdvice(graph);
         return callers.stream()
-                .filter(job -> advice.isTimer(job) && !new FencedJobMethods(graph).isJob(job))
-                .filter(job -> isSpringJob(job) && takesAnnotation(job, callers))
+                .filter(job ->
+                        isSpringJob(job) && !new FencedJobMethods(graph).isJob(job) && takesAnnotation(job, callers))
                 .min(Comparator.comparing(PathMessages::name))
-                .map(job -> Fix.shared(advice.annotate(job, JobAdvice.Work.TIMER))
+                .map(job -> Fix.shared(advice.annotate(job, advice.workOf(job)))
                         .needing(advice.setUp(SetUpStep.LEASE_TABLE)))
                 .orElse(Fix.NONE);
     }
@@ -117,7 +118,9 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
         boolean dispatches = Links.of(graph).from(job).stream()
                 .anyMatch(link -> callers.contains(link.callee())
                         && new Dispatch(graph).runsJob(job, job, link.call(), link.callee()));
-        return !dispatches && new FencedJobMethods(graph).canBeProxied(job);
+        // A listener that hands its work over needs no lease, but its task does.
+        boolean handsOver = !new JobAdvice(graph).isTimer(job) && new HandOffs(graph).startsWork(job);
+        return !dispatches && !handsOver && new FencedJobMethods(graph).canBeProxied(job);
     }
 
     private boolean isSpringJob(Member member) {

@@ -34,12 +34,12 @@ public record HandOffAdvice(CallGraph graph) {
 
     /** Returns how the jobs that call an asynchronous method keep its work. */
     Fix carryCalls(Member async) {
-        return Fix.shared(
-                "Make " + PathMessages.name(async) + " an ordinary method. In the job, pass each call of it " + CARRY);
+        return Fix.shared("Make " + PathMessages.name(async)
+                + " an ordinary method. In the @FencedJob, pass each call of it " + CARRY);
     }
 
     static Fix carryTasks() {
-        return Fix.of("In the job, pass each task " + CARRY);
+        return Fix.of("In the @FencedJob, pass each task " + CARRY);
     }
 
     /**

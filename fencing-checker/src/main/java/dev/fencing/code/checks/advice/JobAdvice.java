@@ -57,13 +57,13 @@ public record JobAdvice(CallGraph graph) {
         }
         return Fix.shared(annotate(start, workOf(start)))
                 .then(Fix.of("As its epoch, pass " + CURRENT_EPOCH + "."))
-                .needing(setUp(SetUpStep.SHARED_COUNTER, SetUpStep.LEASE_TABLE_WITHOUT_GUARDS));
+                .needing(setUp(SetUpStep.SHARED_COUNTER, SetUpStep.LEASE_TABLE_WITH_COUNTER));
     }
 
     /** Returns what the first job that writes a table may lack. The front ends know more, and remove steps. */
     Set<SetUpStep> setUp(FencedTable table) {
         if (table.hasEpochColumn()) {
-            return setUp(SetUpStep.SHARED_COUNTER, SetUpStep.LEASE_TABLE_WITHOUT_GUARDS);
+            return setUp(SetUpStep.SHARED_COUNTER, SetUpStep.LEASE_TABLE_WITH_COUNTER);
         }
         return setUp(table.requestsMayWrite() ? SetUpStep.LEASE_TABLE : SetUpStep.LEASE_TABLE_WITHOUT_GUARDS);
     }

@@ -223,17 +223,16 @@ public final class PathFixes {
 
     /** Many entry points share the finding, but each needs an annotation of its own. */
     private Fix forEach(List<ReportedPath> routes) {
-        List<String> names = routes.stream()
-                .map(each -> PathMessages.name(each.first().member()))
-                .distinct()
-                .toList();
-        String listed = String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
-                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
         ReportedPath route = routes.get(0);
-        String all = route.lacksLease()
-                ? "Give each of these jobs a lease: "
-                : "Give a lease to those of these methods that are jobs: ";
-        return startJob(route, all + listed + ". For the first, ");
+        String which = route.lacksLease() ? "each of these jobs" : "those of these methods that are jobs";
+        return startJob(
+                route, leaseAll(which, routes.stream().map(each -> each.first().member())));
+    }
+
+    private static String leaseAll(String which, Stream<Member> members) {
+        List<String> names = members.map(PathMessages::name).distinct().toList();
+        return "Give a lease to " + which + ": " + String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
+                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "") + ". For the first, ";
     }
 
     /**
@@ -260,19 +259,20 @@ public final class PathFixes {
             // An unknown library may run its callback in place, where a lease could not start.
             return isTask ? lease(route, from, "", () -> leaseTask(async, step)) : Fix.NONE;
         }
-        Fix keep;
+        Fix keep = Fix.NONE;
         if (language == Language.KOTLIN && startsCoroutine(step)) {
             keep = Fix.of(CARRY_COROUTINE);
         } else if (isTask) {
             keep = async.map(handOffs::carryCalls).orElseGet(HandOffAdvice::carryTasks);
-        } else {
-            keep = Fix.of("In the job, make the call directly, instead of in a callback.");
         }
-        return waiting.get().stream()
+        List<Member> timers = waiting.get().stream()
                 .filter(job -> !EntryPoints.of(graph).isJob(job))
-                .limit(LISTED)
-                .map(timer -> lease(route, timer, "", () -> annotate(timer, Work.TIMER)))
-                .reduce(Fix.NONE, Fix::then)
+                .toList();
+        if (timers.isEmpty()) {
+            return keep;
+        }
+        String all = timers.size() == 1 ? "" : leaseAll("each of these jobs", timers.stream());
+        return lease(route, timers.get(0), all, () -> annotate(timers.get(0), Work.TIMER))
                 .then(keep);
     }
 

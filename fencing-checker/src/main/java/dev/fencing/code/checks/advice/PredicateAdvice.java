@@ -31,7 +31,6 @@ import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Write;
 import dev.fencing.write.Writes;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,13 +48,6 @@ public final class PredicateAdvice {
 
     private static final Set<Rule> OF_COUNTS =
             Set.of(Rule.FencedResultIgnored, Rule.FencedOutSwallowed, Rule.WorkAfterRejection);
-
-    /** How many rows a healthy job expects a statement to find. */
-    private enum Expected {
-        ONE,
-        UNKNOWN,
-        ANY
-    }
 
     private record Written(FencedTable table, Write write) {}
 
@@ -86,38 +78,29 @@ public final class PredicateAdvice {
                         .filter(call -> call.span().end() == finding.end())
                         .flatMap(call -> writtenBy(member, call))
                 : own(member).stream();
-        Written widest = all.filter(each -> !Writes.onlyInserts(each.write()))
-                .max(Comparator.comparing(this::expected))
-                .orElse(null);
-        if (widest == null) {
-            return finding;
+        List<Written> counted =
+                all.filter(each -> !Writes.onlyInserts(each.write())).toList();
+        for (Written each : counted) {
+            if (mayFindNothing(each)) {
+                return finding.advising("Here 0 rows can be right, so the count shows no refusal. Remove the predicate,"
+                        + " and declare "
+                        + Messages.otherFence(each.table().name().toString())
+                        + ", if that table is in the job's database.");
+            }
         }
-        String compare = "lock and count the rows first, and stop only if fewer were written.";
-        Expected expected = expected(widest);
-        if (expected == Expected.ANY && finding.fixKind().stopsJob()) {
-            return finding.advising("A count of 0 can be right here. In one transaction, " + compare);
-        } else if (finding.rule() != Rule.FencedResultIgnored
-                && finding.fixKind().stopsJob()
-                && widest.write() instanceof Write.Update) {
-            return adding(
-                    finding, "To skip a deleted row, look for it by its key after the write, and stop if it is there.");
-        } else if (expected == Expected.ONE) {
-            return finding;
-        }
-        return adding(finding, "If 0 rows can be right, " + compare);
+        return counted.isEmpty()
+                ? finding
+                : finding.advising(finding.fix().text() + " A missing row then stops the job too.");
     }
 
-    private static Finding adding(Finding finding, String remark) {
-        return finding.advising(finding.fix().and(Fix.Caller.ANY, remark));
-    }
-
-    private Expected expected(Written written) {
+    /** Whether a statement deletes, or selects its rows by something else than their key. */
+    private boolean mayFindNothing(Written written) {
         if (written.write() instanceof Write.Insert insert) {
-            return insert.source() instanceof Write.Source.Query ? Expected.ANY : Expected.ONE;
+            return insert.source() instanceof Write.Source.Query;
         }
         if (!(written.write() instanceof Write.Update update)) {
             // Even a delete by the key finds nothing in the first run of a job that then inserts the row.
-            return written.write() instanceof Write.Delete ? Expected.ANY : Expected.UNKNOWN;
+            return written.write() instanceof Write.Delete;
         }
         Set<String> columns = new HashSet<>(
                 RowOfStatement.of(update).map(rows -> rows.values().keySet()).orElse(Set.of()));
@@ -129,13 +112,12 @@ public final class PredicateAdvice {
                 .filter(each -> each.annotation("Id").isPresent())
                 .toList();
         if (key.isEmpty()) {
-            return columns.contains("id") ? Expected.ONE : columns.isEmpty() ? Expected.ANY : Expected.UNKNOWN;
+            return columns.isEmpty();
         }
-        boolean hasKey = key.stream()
+        return !key.stream()
                 .allMatch(each -> Stream.of(
                                 each.name(), Entities.of(graph.module()).column(each.owner(), each.name()))
                         .anyMatch(name -> columns.contains(name.toLowerCase(Locale.ROOT))));
-        return hasKey ? Expected.ONE : Expected.ANY;
     }
 
     private Finding ofStatement(Finding finding, Member member) {

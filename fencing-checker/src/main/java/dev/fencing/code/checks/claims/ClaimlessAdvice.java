@@ -9,6 +9,7 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.Deliveries;
+import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -133,7 +134,12 @@ final class ClaimlessAdvice {
                 .filter(new PathMessages(graph)::isAsynchronous)
                 .min(Comparator.comparing(PathMessages::name))
                 .orElse(starts.get(0));
-        return Optional.of(new JobAdvice(graph).takeLease(start));
+        // Declaring a clock, a constant or a message's position would only hide the mistake.
+        boolean mayBeToken = origins.stream().anyMatch(each -> each.at() instanceof Expression.Call)
+                && origins.stream()
+                        .noneMatch(each -> isPosition(each) || JavaTime.readsClock(Trees.methodOf(each.at())));
+        Fix ownLock = Fix.of("A token from a lock of your own needs externalArbiter instead; see 'explain own-lock'.");
+        return Optional.of(new JobAdvice(graph).takeLease(start).then(mayBeToken ? ownLock : Fix.NONE));
     }
 
     private boolean usesRuntime(Member member) {

@@ -94,8 +94,7 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
                         table.name(),
                         "If this row exists, Hibernate discards the save, because "
                                 + entity.in().type().name() + " is @Immutable.",
-                        OrmMessages.storeChange(table)
-                                + " If this code only creates rows, use EntityManager.persist instead.");
+                        OrmMessages.storeChange(table));
             }
         }
     }

@@ -71,20 +71,19 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
         Member member = write.member();
         Set<Context> callers = orm.scopes().at(member, write.at());
         boolean byJob = isOfJob(write);
-        String writer = new WriterAdvice(orm.graph(), PathMessages.language(member)).inPlace(member, table);
         if (!byJob && !callers.isEmpty() && callers.stream().allMatch(each -> each.start() == Start.REQUEST)) {
+            String writer = new WriterAdvice(orm.graph(), PathMessages.language(member)).inPlace(member, table);
             return Initiators.ONLY_REQUESTS + Names.capitalize(writer) + ".";
         }
         // Hibernate would discard the changes to an immutable entity, however it was loaded.
         boolean mapsEpoch = mapped.stream()
                 .anyMatch(each -> each.tracked() && entities.epochMapping(each, table) == EpochMapping.SAFE);
-        String ofJob = OrmMessages.USE_FENCED_WRITE;
         if (mapsEpoch && locked) {
-            ofJob = OrmMessages.REENTRANT;
-        } else if (mapsEpoch && table.comparison() == FencedTable.Comparison.REENTRANT) {
-            ofJob = OrmMessages.USE_LOCKED_LOAD;
+            return OrmMessages.REENTRANT;
         }
-        return byJob ? ofJob : ofJob + " If no job runs this code, " + writer + " instead.";
+        return mapsEpoch && table.comparison() == FencedTable.Comparison.REENTRANT
+                ? OrmMessages.USE_LOCKED_LOAD
+                : OrmMessages.USE_FENCED_WRITE;
     }
 
     /** Whether a job is known to run a write. */

@@ -76,7 +76,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
         } else if (job.maySkip() && !SKIPPED_RESULTS.contains(Names.simple(method.result()))) {
             return refuse(
                     "a skipped call has no " + Names.simple(method.result()) + " to return",
-                    "Return void, boolean or Optional, or set ifTaken = FencedJob.IfTaken.THROW.");
+                    "Set ifTaken = FencedJob.IfTaken.THROW. An overlapping call then throws.");
         }
         return Optional.empty();
     }
@@ -153,9 +153,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
         } else if (job.isSet("maxWait")
                 && !job.resumesAfterCrash()
                 && (ifTaken.equals("SKIP") || ifTaken.equals("THROW"))) {
-            return refuse(
-                    "maxWait has no effect with ifTaken = " + ifTaken,
-                    "Remove maxWait, or use WAIT or resume = AFTER_CRASH.");
+            return refuse("maxWait has no effect with ifTaken = " + ifTaken, "Remove maxWait.");
         } else if (job.maxAttempts().equals(Optional.of(0))) {
             return refuse("maxAttempts is 0", "Set it to at least 1.");
         } else if (job.maxAttempts().isPresent() && !job.resumesAfterCrash() && !ifTaken.equals("STAND_BY")) {
@@ -193,7 +191,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
             return Optional.empty();
         }
         String reason = "its proxy cannot override the final method " + PathMessages.name(finalMethod.get());
-        return Optional.of(new Refusal(reason, "Remove final, or move the job to another bean.", false));
+        return Optional.of(new Refusal(reason, "Remove final.", false));
     }
 
     /** Returns the job's class if that is final, or else a final bean that inherits the job. */

@@ -202,7 +202,7 @@ public final class JobStartCheck {
             case STEP ->
                 "launch the whole batch job from a method with @FencedJob(transactions = FencedJob.Transactions.EACH),"
                         + " which fences every step.";
-            case JOB -> "start it after this transaction, or do its work in a @FencedWrite method.";
+            case JOB -> "start it after this transaction.";
         };
         // Without a transaction of its own, such a listener is still in the one that has committed.
         boolean followsCommit = FrameworkCalls.of(graph).runsAfterTransaction(member)

@@ -89,7 +89,7 @@ final class LostWorkCheck {
                             job,
                             "has one name for all objects of its prototype bean, so a call can be skipped because of a run with another '"
                                     + field.field().name() + "'.",
-                            "Set ifTaken = FencedJob.IfTaken.WAIT without a minInterval, or pass the id of the work as a parameter and end the name with it.");
+                            "Set ifTaken = FencedJob.IfTaken.WAIT without a minInterval. All calls then take turns.");
                 }
             }
         }
@@ -110,7 +110,7 @@ final class LostWorkCheck {
                 // A second call for the same row has other work, so it must not be skipped either.
                 .map(suffix -> "Name the job \"" + name + suffix + "\", and set " + wait
                         + " without a minInterval. Calls with one key then take turns.")
-                .orElse("Set " + wait + " without a minInterval, or end the name with the id of the work.");
+                .orElse("Set " + wait + " without a minInterval. All calls then take turns.");
     }
 
     private Optional<Problem> skippingListener(JobSettings job) {

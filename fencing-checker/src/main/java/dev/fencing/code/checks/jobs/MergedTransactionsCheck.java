@@ -93,7 +93,6 @@ record MergedTransactionsCheck(CallGraph graph, DeclaredSql sql) {
                 "This job runs in one transaction, so the loop in "
                         + PathMessages.name(commit.loop().orElseThrow()) + " no longer commits each " + transaction
                         + ". One failure undoes the whole run, and concurrent edits can be lost or wait for its locks.",
-                "Add transactions = FencedJob.Transactions.EACH to keep the commits. If the job must be atomic, annotate"
-                        + " it with @Transactional.");
+                "Add transactions = FencedJob.Transactions.EACH to keep the commits.");
     }
 }

@@ -98,7 +98,7 @@ public final class ResultCheck {
                 swallowed(
                                 defect,
                                 "The worker catches the exception of a rejected write and continues without its claim.",
-                                "Rethrow " + defect.name() + ", or return from the method.")
+                                "Rethrow " + defect.name() + ".")
                         .fixedBy(FixKind.STOP_JOB);
             case CAUGHT_WITH_OTHERS ->
                 swallowed(
@@ -120,7 +120,7 @@ public final class ResultCheck {
                 Rule.UnverifiableEpoch,
                 defect.at(),
                 "This code may call an implementation that writes under a claim, and would not stop if that write were rejected.",
-                "Give the receiver the type of its implementation, or stop the job if the write is rejected.");
+                "Stop the job if the write is rejected.");
     }
 
     private static String rethrow(Defect defect) {

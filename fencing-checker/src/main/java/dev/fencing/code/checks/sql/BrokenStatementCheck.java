@@ -49,7 +49,7 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
             }
             String mapping = "@Column(name = \"" + column + "\", insertable = false, updatable = false) ";
             boolean isKotlin = Language.of(entity.in().file().path()) == Language.KOTLIN;
-            return "Use a native query, or give " + entity.in().type().name() + " this attribute: " + mapping
+            return "Give " + entity.in().type().name() + " this attribute: " + mapping
                     + (isKotlin ? "var " + attribute + ": Long = 0" : "long " + attribute + ";");
         }
     }

@@ -380,7 +380,7 @@ public record SqlCheck(
                 .saying(
                         "The columns written to " + finding.table().orElse("a fenced table")
                                 + " cannot be determined and may not include the epoch.",
-                        "Set the epoch with its own set(column, value) call, or build the values in this method.");
+                        "Set the epoch with its own set(column, value) call.");
     }
 
     private static Finding possible(Finding finding, String call) {
@@ -417,7 +417,7 @@ public record SqlCheck(
 
     private static String bindingFix(MethodState body, SqlUse use) {
         if (use.is(SqlUse.Trait.RUN_BY_PROVIDER)) {
-            return "Write the entity in a fenced transaction instead, or use a query that binds the claim's epoch.";
+            return "Use a query that binds the claim's epoch.";
         }
         return body.place().method().isEmpty()
                 ? "Execute it in a @FencedWrite method of this module, and bind the claim's epoch there."
