@@ -1,0 +1,82 @@
+import dev.fencing.annotations.*;
+import jakarta.persistence.*;
+import org.springframework.data.jpa.repository.*;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.stereotype.Service;
+
+@Entity
+@FencedTable(value = "stock", fence = Fence.TRANSACTION)
+class Stock { @Id Long id; long quantity; }
+
+interface Stocks extends JpaRepository<Stock, Long> {
+    @Modifying @Query("UPDATE Stock s SET s.quantity = :quantity WHERE s.id = :id")
+    int set(long id, long quantity);
+}
+
+@Service
+class Supplier {
+    long count(long id) { return id; }
+}
+
+@Service
+class Store {
+    JdbcTemplate jdbc;
+
+    void set(long id, long quantity) { jdbc.update("UPDATE stock SET quantity = ? WHERE id = ?", quantity, id); }
+}
+
+@Service
+class Tasks {
+    JdbcTemplate jdbc;
+    Supplier supplier;
+    Stocks stocks;
+    Store store;
+
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    public void direct(long id) { jdbc.update("UPDATE stock SET quantity = ? WHERE id = ?", supplier.count(id), id); }
+
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    public void inRepository(long id) {
+        long quantity = supplier.count(id);
+        stocks.set(id, quantity);
+    }
+
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    public void inHelper(long id) { store.set(id, supplier.count(id)); }
+
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    public void ofValue(long id, long old) { store.set(id, supplier.count(old)); }
+
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    public void addingValue(long id, long old) { store.set(id, supplier.count(id) + old); }
+
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    public void storingId(long id) {
+        store.set(id, supplier.count(id));
+        store.set(0, id);
+    }
+}
+
+@Service
+class Sync {
+    JdbcTemplate jdbc;
+    Tasks tasks;
+
+    @org.springframework.scheduling.annotation.Scheduled(fixedDelay = 1000)
+    public void run() {
+        for (long read : jdbc.queryForList("SELECT id FROM stock", Long.class)) {
+            // expect: none
+            tasks.direct(read);
+            // expect: none
+            tasks.inRepository(read);
+            // expect: none
+            tasks.inHelper(read);
+            // expect: UnlockedRead
+            tasks.ofValue(1, read);
+            // expect: UnlockedRead
+            tasks.addingValue(1, read);
+            // expect: UnlockedRead
+            tasks.storingId(read);
+        }
+    }
+}
