@@ -113,6 +113,25 @@ final class CompilationTest {
     }
 
     @Test
+    void withoutTheRuntimeTheSetUpComesOnceAtTheEnd() {
+        Source jobs = new Source("Jobs", """
+                @interface Scheduled {}
+                class Jobs {
+                  java.sql.Statement sql;
+                  @Scheduled public void one() throws Exception { sql.executeUpdate("DELETE FROM bin"); }
+                  @Scheduled public void other() throws Exception { sql.executeUpdate("DELETE FROM bin"); }
+                }
+                """);
+
+        assertThat(diagnostics(List.of("-XepOpt:Fencing:Tables=bin:-:TRANSACTION"), List.of(), jobs))
+                .map(each -> each.getMessage(Locale.ROOT))
+                .satisfiesExactly(
+                        one -> assertThat(one).contains("Annotate Jobs.one").doesNotContain("fencing-runtime-core"),
+                        other -> assertThat(other).contains("Annotate Jobs.other"),
+                        note -> assertThat(note).contains("fencing-runtime-core", "mvn fencing:migration"));
+    }
+
+    @Test
     void aFileThatCannotBeCheckedFailsTheCompilationWithOneSentence() {
         assertThat(errors(List.of(INVENTORY), List.of(), new Vanishing()))
                 .singleElement()
@@ -311,6 +330,14 @@ final class CompilationTest {
 
     /** Compiles files into the folder, and gives the errors. */
     private List<String> errors(List<String> more, List<Processor> processors, JavaFileObject... files) {
+        return diagnostics(more, processors, files).stream()
+                .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
+                .map(each -> each.getMessage(Locale.ROOT))
+                .toList();
+    }
+
+    private List<Diagnostic<? extends JavaFileObject>> diagnostics(
+            List<String> more, List<Processor> processors, JavaFileObject... files) {
         List<String> options = new ArrayList<>(
                 List.of("-XDcompilePolicy=simple", "--should-stop=ifError=FLOW", "-d", folder.toString()));
         options.addAll(more);
@@ -322,12 +349,10 @@ final class CompilationTest {
             task.setProcessors(processors);
         }
         boolean compiled = task.call();
-        List<String> errors = diagnostics.getDiagnostics().stream()
-                .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
-                .map(each -> each.getMessage(Locale.ROOT))
-                .toList();
-        assertThat(compiled).isEqualTo(errors.isEmpty());
-        return errors;
+        assertThat(compiled)
+                .isEqualTo(diagnostics.getDiagnostics().stream()
+                        .noneMatch(each -> each.getKind() == Diagnostic.Kind.ERROR));
+        return diagnostics.getDiagnostics();
     }
 
     /** A file that is held in memory. */

@@ -126,10 +126,10 @@ class ConsoleReportTest {
                         """)
                 .endsWith("b18.sql:1\n        and 2 more files");
         assertThat(messages.get(1).text()).contains("same kind of fix", "--html FILE");
-        assertThat(messages.get(3).text()).endsWith("14 errors.");
+        assertThat(messages.get(2).text()).endsWith("14 errors.");
         assertThat(ConsoleReport.of(statements))
                 .as("wrong statements stay apart")
-                .hasSize(15);
+                .hasSize(14);
     }
 
     @Test

@@ -53,6 +53,7 @@ public record RowAccess(
 
     private static RowAccess update(TableName table, UpdateParameters update, SqlUse use, Placeholders placeholders) {
         List<Span> keys = new ArrayList<>();
+        List<Span> others = new ArrayList<>();
         List<Span> stored = new ArrayList<>();
         List<Span> compared = new ArrayList<>();
         for (int i = 0; i < update.parameters().size(); i++) {
@@ -61,6 +62,7 @@ public record RowAccess(
                 case STORED -> stored;
                 case COMPARED -> compared;
                 case KEY -> keys;
+                case OTHER -> others;
             };
             use.bound(parameter.name(), i, placeholders)
                     .filter(bound -> !(bound.source() instanceof Provenance.Claim))
@@ -68,6 +70,7 @@ public record RowAccess(
         }
         // Values that are bound together, as one array, cannot be told from the key.
         stored.removeAll(keys);
+        stored.removeAll(others);
         return new RowAccess(table, true, update.columns(), stored, compared, keys);
     }
 

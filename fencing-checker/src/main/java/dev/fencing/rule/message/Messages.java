@@ -234,7 +234,7 @@ public final class Messages {
         return strict.withAlternative(
                 Fix.Caller.REPEATING_JOB,
                 Advice.of(
-                        "If a job writes a row twice, keep the SQL. Declare comparison = EpochComparison.REENTRANT."));
+                        "If a job writes a row twice, keep the SQL. Declare comparison = EpochComparison.REENTRANT, or the column that numbers its writes as sequenceColumn."));
     }
 
     /** Returns the advice for a write through a view that hides the epoch column. */

@@ -32,8 +32,10 @@ public record UpdateParameters(TableName table, Set<String> columns, List<Parame
          * = 5 WHERE quantity = ?}.
          */
         COMPARED,
-        /** Any other parameter. It usually selects rows, as in {@code WHERE sku = ?}. */
-        KEY
+        /** The parameter must equal another column, as in {@code WHERE sku = ?}. */
+        KEY,
+        /** Any other parameter, such as a limit. */
+        OTHER
     }
 
     /** A bind parameter. The name of {@code ?} is empty. */
@@ -67,9 +69,12 @@ public record UpdateParameters(TableName table, Set<String> columns, List<Parame
             if (token.kind() == TokenKind.PARAMETER) {
                 // Match "column = ?" directly. BooleanExpression would not find it inside CASE or a subquery, or next
                 // to text that is computed at run time.
-                boolean compared =
-                        code.is(i - 1, "=") && code.isName(i - 2) && assigned.contains(code.lowerCase(i - 2));
-                Role role = stored.get(token.start()) ? Role.STORED : compared ? Role.COMPARED : Role.KEY;
+                Role role = Role.OTHER;
+                if (stored.get(token.start())) {
+                    role = Role.STORED;
+                } else if (code.is(i - 1, "=") && code.isName(i - 2)) {
+                    role = assigned.contains(code.lowerCase(i - 2)) ? Role.COMPARED : Role.KEY;
+                }
                 parameters.add(new Parameter(token.value(), role));
             }
         }

@@ -21,11 +21,6 @@ final class DoneSetUp {
 
     void add(LoadedModule module) {
         MigrationTools tools = module.inputs().tools();
-        // Maven and Gradle also know the scope "runtime", and the dependencies of the other modules.
-        if (module.config().frontEnd() != FrontEnd.COMMAND_LINE
-                && !module.module().lacksRuntime()) {
-            done.add(SetUpStep.RUNTIME);
-        }
         if (tools.sharedCounter().isPresent()) {
             done.add(SetUpStep.SHARED_COUNTER);
         }
@@ -33,6 +28,13 @@ final class DoneSetUp {
             done.addAll(EnumSet.range(SetUpStep.LEASE_TABLE, SetUpStep.LEASE_TABLE_WITH_COUNTER));
         } else if (tools.createsLeaseTable()) {
             done.addAll(EnumSet.of(SetUpStep.LEASE_TABLE, SetUpStep.LEASE_TABLE_WITHOUT_GUARDS));
+        }
+        // Maven and Gradle know every scope and module. The command line may have been given no class path.
+        boolean hasRuntime = module.config().frontEnd() == FrontEnd.COMMAND_LINE
+                ? done.contains(SetUpStep.LEASE_TABLE)
+                : !module.module().lacksRuntime();
+        if (hasRuntime) {
+            done.add(SetUpStep.RUNTIME);
         }
     }
 

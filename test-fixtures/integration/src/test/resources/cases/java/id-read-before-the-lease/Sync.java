@@ -51,6 +51,17 @@ class Tasks {
     public void addingValue(long id, long old) { store.set(id, supplier.count(id) + old); }
 
     @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    public void asLimit(long old) {
+        jdbc.update("UPDATE stock SET quantity = ? WHERE id < ?", supplier.count(old), old);
+    }
+
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    public void forAnotherRow(long old) {
+        store.set(old, 0);
+        store.set(1, supplier.count(old));
+    }
+
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
     public void storingId(long id) {
         store.set(id, supplier.count(id));
         store.set(0, id);
@@ -77,6 +88,10 @@ class Sync {
             tasks.addingValue(1, read);
             // expect: UnlockedRead
             tasks.storingId(read);
+            // expect: UnlockedRead
+            tasks.asLimit(read);
+            // expect: UnlockedRead
+            tasks.forAnotherRow(read);
         }
     }
 }

@@ -24,8 +24,9 @@ import java.util.stream.Stream;
  */
 public record HandOffAdvice(CallGraph graph) {
 
-    private static final String CARRY = "through CurrentJob.carry(task) to its executor, and wait for all of them."
-            + " They still run in parallel, so first commit what they read or change.";
+    private static final String CARRY =
+            "as a Runnable or Callable through CurrentJob.carry(task) to an executor, and wait for all of them."
+                    + " They still run in parallel, so first commit what they read or change.";
 
     /** Returns the annotation that suspends a caller's transaction, and keeps a method's own if it has one. */
     public static String suspending(boolean hasTransaction) {
@@ -34,12 +35,17 @@ public record HandOffAdvice(CallGraph graph) {
 
     /** Returns how the jobs that call an asynchronous method keep its work. */
     Fix carryCalls(Member async) {
-        return Fix.shared("Make " + PathMessages.name(async)
-                + " an ordinary method. In the @FencedJob, pass each call of it " + CARRY);
+        // A listener that merely lost @Async might run after the commit, where its writes are not stored.
+        String name = PathMessages.name(async);
+        String change = FrameworkCalls.of(graph).isListener(async)
+                ? "Let the job call " + name + ", which is then no listener."
+                : "Make " + name + " an ordinary method.";
+        return Fix.shared(change + " In the @FencedJob, pass each call " + CARRY);
     }
 
-    static Fix carryTasks() {
-        return Fix.of("In the @FencedJob, pass each task " + CARRY);
+    /** @param isCertain whether the callback is known to run on another thread */
+    static Fix carryTasks(boolean isCertain) {
+        return Fix.of((isCertain ? "In the @FencedJob" : "If it runs on another thread") + ", pass each task " + CARRY);
     }
 
     /**
@@ -70,7 +76,8 @@ public record HandOffAdvice(CallGraph graph) {
         }
         // A framework may run any bean that is a Runnable, so carrying that bean would leave the finding.
         boolean isTask = EntryPoints.of(graph).isCallback(member)
-                && isBelowJob(Stream.concat(Stream.of(member), Links.of(graph).holding(member)));
+                ? isBelowJob(Stream.concat(Stream.of(member), Links.of(graph).holding(member)))
+                : JobCode.of(graph.module()).isTask(member);
         String carry =
                 "move its work to an ordinary method, call that through CurrentJob.carry(task), and wait for it.";
         return isTask ? Optional.of(condition + carry + reason) : Optional.empty();

@@ -3,6 +3,7 @@ package dev.fencing.code.checks.advice;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
@@ -49,11 +50,6 @@ public final class Initiators {
         return of(member).equals(Set.of(kind));
     }
 
-    /** Whether a request calls a method, even if that is a job. */
-    boolean isCalledByRequest(Member member) {
-        return callers(member).stream().anyMatch(site -> of(site.caller()).contains(Kind.REQUEST));
-    }
-
     /** Whether every chain of callers leads to a request, or to a non-job writer of the table. */
     boolean areRequestsOrWriters(Member start, TableName table) {
         Roles roles = new Roles(graph.module());
@@ -66,7 +62,9 @@ public final class Initiators {
             List<CallGraph.Site> callers = callers(member);
             if (roles.isJob(member)
                     || callers.isEmpty()
-                    || callers.stream().anyMatch(site -> JobCode.covers(graph, site.caller(), site.call()))) {
+                    || callers.stream()
+                            .anyMatch(site ->
+                                    JobCode.covers(graph, site.caller(), site.call()) || isTask(member, site))) {
                 return false;
             }
             callers.forEach(site -> pending.add(site.caller()));
@@ -92,12 +90,20 @@ public final class Initiators {
             for (CallGraph.Site site : callers(member)) {
                 if (JobCode.covers(graph, site.caller(), site.call())) {
                     found.add(jobs.holdsClaimAt(site.caller(), site.call()) ? Kind.WORKER : Kind.OTHER);
+                } else if (isTask(member, site)) {
+                    found.add(Kind.OTHER);
                 } else {
                     pending.add(site.caller());
                 }
             }
         }
         return found;
+    }
+
+    /** A task can outlast its request, and so can be stale. */
+    private boolean isTask(Member callee, CallGraph.Site site) {
+        return new PathMessages(graph).isAsynchronous(callee)
+                || new HandOffs(graph).isCertain(site.caller(), site.call());
     }
 
     /** Whoever publishes an event runs its listeners. */

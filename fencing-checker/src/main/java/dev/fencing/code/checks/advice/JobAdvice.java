@@ -132,8 +132,9 @@ public record JobAdvice(CallGraph graph) {
         } else if (!member.method().isVoid()) {
             return " An overlapping call then throws.";
         }
-        return Initiators.of(graph).isCalledByRequest(member)
-                ? " Overlapping calls are then skipped, even that of a request, which still answers with success."
+        return isTimer(member) && !graph.callers(member).isEmpty()
+                ? " Overlapping calls are then skipped, even that of a request or another job, which returns normally."
+                        + " For one run per period, add minInterval."
                 : ONE_AT_A_TIME;
     }
 

@@ -1,6 +1,8 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.JobAdvice.Work;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.Contexts;
@@ -9,6 +11,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.NamedMethods;
 import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.execution.Roles;
@@ -23,6 +26,7 @@ import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.ReportedPath;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.message.Language;
 import java.util.List;
@@ -100,12 +104,12 @@ public final class PathFixes {
     private Fix remedy(List<ReportedPath> routes, List<PathStep> chain) {
         ReportedPath route = routes.get(0);
         Member first = route.first().member();
-        Optional<Member> handler = handler(route, chain);
-        if (handler.isPresent()) {
+        List<Member> handlers = handlers(route);
+        if (!handlers.isEmpty()) {
             Work work = route.start() == Start.LISTENER ? Work.CALL : Work.TIMER;
-            String each =
-                    "Give each job that " + PathMessages.name(first) + " runs a lease of its own. For the first, ";
-            return lease(route, handler.get(), each, () -> jobs.annotate(handler.get(), work));
+            return handlers.stream()
+                    .map(job -> lease(route, job, "", () -> jobs.annotate(job, work)))
+                    .reduce(Fix.NONE, Fix::then);
         } else if (route.isMoved() && (route.lacksLease() || route.verdict() == Reach.Verdict.UNKNOWN)) {
             return route.step().reach().onJobConnection() || messages.isOnOtherPool(chain)
                     ? forEach(routes)
@@ -127,7 +131,12 @@ public final class PathFixes {
             case CLAIMED, ASSUMED -> Fix.of(underClaim(first));
             case SCHEDULED, LISTENER, STEP, LOOP, SHUTDOWN ->
                 messages.handOff(below).isPresent() ? handOver(route, below) : startJob(route, "");
-            case NON_JOB, REQUEST, HANDLER -> Fix.shared(Names.capitalize(declare(route, chain)));
+            // A listener is no request, even in a controller.
+            case REQUEST ->
+                FrameworkCalls.of(graph).isListener(first)
+                        ? ofUnknown(route, chain)
+                        : Fix.shared(Names.capitalize(declare(route, chain)));
+            case NON_JOB, HANDLER -> Fix.shared(Names.capitalize(declare(route, chain)));
             // On its publisher's thread it could take no lease, and on another an exemption would let it write late.
             case EVENT -> Fix.NONE;
             case UNCALLED -> messages.isOnOtherPool(chain) ? Fix.of(USE_POOL) : startJob(route, "");
@@ -187,6 +196,8 @@ public final class PathFixes {
             // It may write at startup, or only register a callback that any code runs later.
             return Fix.NONE;
         } else if (EntryPoints.of(graph).mayBeJob(member)
+                || (EntryPoints.of(graph).mayHaveUnseenCaller(member)
+                        && Links.of(graph).to(member).isEmpty())
                 || NamedMethods.of(graph).isInvoked(member)
                 || route.start() == Start.POSSIBLE
                 || (!member.method().annotations().isEmpty() && servesFencedJob(member))
@@ -202,11 +213,21 @@ public final class PathFixes {
         return Member.of(member.in()).stream().anyMatch(each -> Contexts.areFenced(contexts.of(each)));
     }
 
-    /** Returns the job that a dispatcher runs. With one lease for the dispatcher, its jobs would skip each other. */
-    private Optional<Member> handler(ReportedPath route, List<PathStep> chain) {
+    /** Returns the jobs that a dispatcher runs. With one lease for the dispatcher, they would skip each other. */
+    private List<Member> handlers(ReportedPath route) {
         if (route.start() != Start.ESCAPED && (!route.lacksLease() || route.isMoved())) {
-            return Optional.empty();
+            return List.of();
         }
+        return ofSameCall(route.first())
+                .flatMap(step -> paths.writes(step).stream())
+                .flatMap(write -> handler(route, write.path()).stream())
+                .distinct()
+                .sorted(Paths.MEMBER_ORDER)
+                .limit(LISTED)
+                .toList();
+    }
+
+    private Optional<Member> handler(ReportedPath route, List<PathStep> chain) {
         for (PathStep step : chain) {
             if (step.next() instanceof PathStep.Call call
                     && new Dispatch(graph).runsJob(route.first().member(), step.member(), step.at(), call.callee())
@@ -259,12 +280,9 @@ public final class PathFixes {
             // An unknown library may run its callback in place, where a lease could not start.
             return isTask ? lease(route, from, "", () -> leaseTask(async, step)) : Fix.NONE;
         }
-        Fix keep = Fix.NONE;
-        if (language == Language.KOTLIN && startsCoroutine(step)) {
-            keep = Fix.of(CARRY_COROUTINE);
-        } else if (isTask) {
-            keep = async.map(handOffs::carryCalls).orElseGet(HandOffAdvice::carryTasks);
-        }
+        Fix keep = language == Language.KOTLIN && startsCoroutine(step)
+                ? Fix.of(CARRY_COROUTINE)
+                : async.map(handOffs::carryCalls).orElseGet(() -> HandOffAdvice.carryTasks(isTask));
         List<Member> timers = waiting.get().stream()
                 .filter(job -> !EntryPoints.of(graph).isJob(job))
                 .toList();
@@ -277,8 +295,8 @@ public final class PathFixes {
     }
 
     private String leaseTask(Optional<Member> async, PathStep step) {
-        // A method that the task calls may have other callers, in whose transactions no job can start.
-        return async.map(method -> annotate(method, Work.TASK))
+        return async.or(() -> wholeCallback(step).filter(each -> isCalledOnlyBy(step, each)))
+                .map(method -> annotate(method, Work.TASK))
                 .orElseGet(() -> "Move the task's work to a method of another bean with "
                         + jobs.forNewMethod(nameOfPart(step), Work.TASK));
     }
@@ -312,11 +330,7 @@ public final class PathFixes {
             return "Launch the batch job, and run its steps, on the thread of a method with "
                     + jobs.forNewMethod(jobs.lease(member), Work.TIMER);
         } else if (isPart(route)) {
-            boolean takesItems = route.start() == Start.LISTENER
-                    || graph.body(member).syntax().calls().stream()
-                            .anyMatch(call -> BackgroundWork.takesItem(call.name()));
-            return "Move one unit of the work to a method of another bean with "
-                    + jobs.forNewMethod(nameOfPart(first), takesItems ? Work.CALL : Work.TIMER);
+            return forPart(route);
         } else if (new FencedJobMethods(graph).isLifecycleCallback(member)) {
             return "Move the work into a method "
                     + (route.start() == Start.SHUTDOWN
@@ -327,6 +341,27 @@ public final class PathFixes {
         return annotate(member, jobs.workOf(member));
     }
 
+    /** Returns the step for a loop or a callback, which cannot have the annotation itself. */
+    private String forPart(ReportedPath route) {
+        PathStep first = route.first();
+        Optional<Member> whole = route.start() == Start.SCHEDULED ? wholeCallback(first) : Optional.empty();
+        if (whole.isPresent() && isCalledOnlyBy(first, whole.get())) {
+            return jobs.annotate(whole.get(), Work.TIMER);
+        }
+        boolean callsDiffer = route.start() == Start.LISTENER
+                || whole.filter(jobs::takesData).isPresent()
+                || graph.body(first.member()).syntax().calls().stream()
+                        .anyMatch(call -> BackgroundWork.takesItem(call.name()));
+        return "Move one unit of the work to a method of another bean with "
+                + jobs.forNewMethod(nameOfPart(first), callsDiffer ? Work.CALL : Work.TIMER);
+    }
+
+    /** Another caller of the method could be in a transaction, in which no job can start. */
+    private boolean isCalledOnlyBy(PathStep step, Member method) {
+        return Links.of(graph).to(method).stream()
+                .allMatch(link -> link.caller().equals(step.member()));
+    }
+
     private String annotate(Member member, Work work) {
         return jobs.annotate(member, work)
                 + (new FencedJobMethods(graph).canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
@@ -335,6 +370,31 @@ public final class PathFixes {
     /** Two callbacks of one method need different names, or each would be skipped while the other runs. */
     private static String nameOfPart(PathStep step) {
         return JobAdvice.ownName(step.next() instanceof PathStep.Call call ? call.callee() : step.member());
+    }
+
+    /** Returns the method of another bean that does all the work of a callback, as in {@code bean::run}. */
+    private Optional<Member> wholeCallback(PathStep first) {
+        if (!(first.next() instanceof PathStep.Call next) || !(first.at() instanceof Expression.Call call)) {
+            return Optional.empty();
+        }
+        TypedBody body = graph.body(first.member());
+        boolean isAll = body.syntax().isReference(call)
+                || body.syntax()
+                        .enclosingClosure(call)
+                        .filter(closure -> body.syntax().calls().stream()
+                                .filter(each -> closure.span().contains(each.span()))
+                                .allMatch(each -> call.span().contains(each.span())))
+                        .isPresent();
+        FencedJobMethods methods = new FencedJobMethods(graph);
+        return Optional.of(next.callee())
+                .filter(callee -> isAll
+                        && callee.hasBody()
+                        && body.targets(call).contains(callee)
+                        && methods.canBeProxied(callee)
+                        && Components.of(graph).mayIntercept(callee)
+                        && ProxyTracer.of(graph)
+                                .withoutProxy(first.member(), body.receiver(call))
+                                .isEmpty());
     }
 
     /** Whether the job is a loop or a callback within its method, or begins in a constructor. */

@@ -71,9 +71,12 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
         Member member = write.member();
         Set<Context> callers = orm.scopes().at(member, write.at());
         boolean byJob = isOfJob(write);
-        if (!byJob && !callers.isEmpty() && callers.stream().allMatch(each -> each.start() == Start.REQUEST)) {
-            String writer = new WriterAdvice(orm.graph(), PathMessages.language(member)).inPlace(member, table);
-            return Initiators.ONLY_REQUESTS + Names.capitalize(writer) + ".";
+        // A task can be stale, whoever has started it.
+        if (!byJob && callers.stream().noneMatch(each -> each.start() == Start.ESCAPED)) {
+            String writer = new WriterAdvice(orm.graph(), PathMessages.language(member)).inPlace(member, table) + ".";
+            return !callers.isEmpty() && callers.stream().allMatch(each -> each.start() == Start.REQUEST)
+                    ? Initiators.ONLY_REQUESTS + Names.capitalize(writer)
+                    : "If no job runs this code, " + writer;
         }
         // Hibernate would discard the changes to an immutable entity, however it was loaded.
         boolean mapsEpoch = mapped.stream()

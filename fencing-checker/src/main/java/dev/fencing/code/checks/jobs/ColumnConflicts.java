@@ -59,13 +59,21 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
 
     /** Whether a writer may do more to this table than insert rows, whatever it does to others. */
     boolean mayEdit(Member writer) {
-        return Budget.separately(() -> code.below(List.of(writer)).stream().anyMatch(this::savesOldRow)
+        return Budget.separately(() -> code.below(List.of(writer)).stream()
+                                .anyMatch(each -> savesOldRow(each) || changesCollection(each))
                         || mayWrite(writer, column -> true))
                 .orElse(true);
     }
 
     private boolean savesOldRow(WritingCode.Writes writes) {
         return ofTable(writes).anyMatch(call -> !NewRows.areSavedBy(orm, writes.member(), call, entity));
+    }
+
+    /** Removing an element deletes its row, or changes its foreign key. */
+    private boolean changesCollection(WritingCode.Writes writes) {
+        return writes.changes().stream()
+                .flatMap(change -> change.attribute().stream())
+                .anyMatch(each -> orm.graph().mayBe(each.target(), entity.className()) && each.isCollection());
     }
 
     private Stream<Expression.Call> ofTable(WritingCode.Writes writes) {

@@ -57,7 +57,7 @@ public final class StaleInputCheck {
     private final Declarations declarations;
     private final MethodSummaries summaries;
     private final InputReads reads;
-    private final RowKeys keys;
+    private final UpdateKeys keys;
     private final boolean hasOwnLock;
     private final Fixpoint<StaleCall, Boolean> storing = new Fixpoint<>(
             call -> Set.of(Budget.separately(() -> storesArgument(call)).orElse(false)));
@@ -67,7 +67,7 @@ public final class StaleInputCheck {
         this.declarations = declarations;
         this.summaries = summaries;
         this.reads = new InputReads(module, summaries);
-        this.keys = new RowKeys(module, declarations, summaries);
+        this.keys = new UpdateKeys(module, declarations, summaries);
         this.hasOwnLock = EpochTypes.of(module).claimMethods().stream()
                 .anyMatch(each -> module.methods().externalArbiter(each).isPresent());
     }
@@ -205,6 +205,7 @@ public final class StaleInputCheck {
                 .toList();
         return !ofVariables.isEmpty()
                 && body.types().field(body.types().receiver(call)).isPresent()
+                && body.site(call).flatMap(CallSite::callee).isPresent()
                 && body.types().syntax().isUsed(call)
                 && keys.in(body).containsAll(ofVariables);
     }

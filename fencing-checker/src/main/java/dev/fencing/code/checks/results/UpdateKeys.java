@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the values that select the rows of a fenced update, such as the {@code id} in {@code store.set(id, 5)}. */
-final class RowKeys {
+final class UpdateKeys {
 
     private final ProgramIndex module;
     private final Declarations declarations;
@@ -33,16 +33,17 @@ final class RowKeys {
     private final Fixpoint<Callee, Integer> positions =
             new Fixpoint<>(callee -> Budget.separately(() -> parameters(callee)).orElse(Set.of()));
 
-    RowKeys(ProgramIndex module, Declarations declarations, MethodSummaries summaries) {
+    UpdateKeys(ProgramIndex module, Declarations declarations, MethodSummaries summaries) {
         this.module = module;
         this.declarations = declarations;
         this.summaries = summaries;
     }
 
-    /** Returns their source texts, for the updates that a body runs itself or through its callees. */
+    /** Returns the source texts of those that select the rows of every update in a body, or in its callees. */
     Set<String> in(MethodState body) {
-        List<Span> keys = new ArrayList<>();
+        List<Set<String>> ofUpdates = new ArrayList<>();
         for (Expression each : body.callsInOrder()) {
+            List<Span> keys = new ArrayList<>();
             body.executedBy(each).forEach(executed -> of(executed.use()).forEach(keys::add));
             if (each instanceof Expression.Call call) {
                 body.site(call).flatMap(CallSite::callee).stream()
@@ -51,8 +52,22 @@ final class RowKeys {
                         .forEach(position ->
                                 keys.add(call.arguments().get(position).span()));
             }
+            if (!keys.isEmpty() || isUpdate(body, each)) {
+                ofUpdates.add(keys.stream()
+                        .map(key -> SourceText.compact(body.file(), key))
+                        .collect(Collectors.toSet()));
+            }
         }
-        return keys.stream().map(key -> SourceText.compact(body.file(), key)).collect(Collectors.toSet());
+        return ofUpdates.stream()
+                .flatMap(Set::stream)
+                .filter(key -> ofUpdates.stream().allMatch(keys -> keys.contains(key)))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isUpdate(MethodState body, Expression call) {
+        return body.executedBy(call).stream()
+                .flatMap(executed -> RowAccess.of(executed.use(), module.sql(), declarations::fenced).stream())
+                .anyMatch(access -> !access.stored().isEmpty());
     }
 
     private Set<Integer> parameters(Callee callee) {
