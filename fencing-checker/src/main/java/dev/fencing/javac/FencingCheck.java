@@ -11,6 +11,7 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.tools.javac.util.JCDiagnostic.SimpleDiagnosticPosition;
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix.Caller;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Explained;
@@ -87,7 +88,8 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         Finding finding = explained.finding();
         Fix fix = edited(finding);
         boolean shown = !fix.isEmpty() && isInOneLine(finding.edits(), source);
-        String advice = steps.filter(remedy -> !shown)
+        // Error Prone shows the edit, but not what it does to a job.
+        String advice = (shown ? finding.fix().partFor(Caller.REPEATING_JOB) : steps)
                 .map(remedy -> "\n  fix: " + remedy.replace("\n", "\n       "))
                 .orElse("");
         return buildDescription(new SimpleDiagnosticPosition(finding.start()))

@@ -58,7 +58,7 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                 : " without checking the claim, and is not known to run in a fenced transaction.";
         boolean usesRuntime = declarations.claims().isEmpty();
         boolean isRoutine = write.writeScope().kind() == WriteScope.Kind.ROUTINE;
-        Advice advice = usesRuntime && isRoutine && !(result instanceof ClaimCheck.Flawed)
+        Advice advice = usesRuntime && isRoutine && !hasCheck(result)
                 ? Messages.ofRoutine(origin, table.name())
                 : advice(write, result, usesRuntime);
         return Optional.of(Diagnostic.of(
@@ -98,8 +98,15 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                                 Rule.UnfencedInsert,
                                 "A stale worker can add a row to " + declared.tableInMessages() + " with this "
                                         + WriteKindNames.of(write) + ": " + reason.text() + ".",
-                                advice(write, result, false))
+                                declarations.claims().isEmpty() && !hasCheck(result)
+                                        ? Advice.of("Declare " + Messages.otherFence(declared.tableInMessages())
+                                                + ", if that table is in the job's database.")
+                                        : advice(write, result, false))
                         .keyed(WriteKindNames.of(write), reason.key()));
+    }
+
+    private static boolean hasCheck(ClaimCheck.Result result) {
+        return result instanceof ClaimCheck.Flawed || result instanceof ClaimCheck.Checked;
     }
 
     private static Reason flawOf(ClaimCheck.Result result) {
@@ -128,7 +135,7 @@ record ClaimCheckRules(Declarations declarations, SqlOrigin origin, EpochBinding
                             ? "Use DELETE or INSERT in a fenced transaction."
                             : useTransaction + ".");
         }
-        boolean hasCheck = result instanceof ClaimCheck.Flawed || result instanceof ClaimCheck.Checked;
+        boolean hasCheck = hasCheck(result);
         if (usesRuntime && !hasCheck) {
             boolean hasCode = origin instanceof SqlOrigin.Code code
                     && code.java().method().isEmpty();

@@ -58,7 +58,7 @@ public final class EpochAdvice {
         this.declarations = declarations;
         this.transactions = facts.transactions();
         this.requests = new RequestAdvice(graph, declarations);
-        this.predicates = new PredicateAdvice(graph, declarations, facts.writes());
+        this.predicates = new PredicateAdvice(graph, declarations);
         this.facts = facts;
     }
 

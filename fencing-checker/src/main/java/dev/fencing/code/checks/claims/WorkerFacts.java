@@ -6,7 +6,6 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.Initiators;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.DeclaredSql;
-import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
@@ -41,7 +40,6 @@ public final class WorkerFacts {
     private final CallGraph graph;
     private final TransactionModel transactions;
     private final EpochOperands operands;
-    private final MethodWrites writes;
     private final Map<Member, List<EpochOperands.Operand>> compared = new HashMap<>();
 
     // Each of these walks the call graph, and one method can have many findings.
@@ -54,7 +52,6 @@ public final class WorkerFacts {
             DeclaredSql sql, Declarations declarations, MethodSummaries summaries, TransactionModel transactions) {
         this.graph = transactions.graph();
         this.transactions = transactions;
-        this.writes = new MethodWrites(sql, summaries);
         this.operands = new EpochOperands(
                 sql,
                 summaries,
@@ -68,10 +65,6 @@ public final class WorkerFacts {
 
     CallGraph graph() {
         return graph;
-    }
-
-    MethodWrites writes() {
-        return writes;
     }
 
     TransactionModel transactions() {

@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.paths;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.checks.advice.LeaseFixes;
 import dev.fencing.code.checks.advice.PathFixes;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.claims.CausalLinks;
@@ -373,7 +374,7 @@ public final class PathCheck {
                         Collectors.toList()));
         PathFixes own = fixes.apply(PathMessages.language(routes.get(0).step().member()));
         return byNeed.values().stream()
-                .limit(PathFixes.LISTED)
+                .limit(LeaseFixes.LISTED)
                 .map(group -> own.fix(group, chain(group.get(0))))
                 .reduce(Fix.NONE, Fix::then);
     }
