@@ -75,23 +75,23 @@ class Sync {
 
     @org.springframework.scheduling.annotation.Scheduled(fixedDelay = 1000)
     public void run() {
-        for (long read : jdbc.queryForList("SELECT id FROM stock", Long.class)) {
-            // expect: none
-            tasks.direct(read);
-            // expect: none
-            tasks.inRepository(read);
-            // expect: none
-            tasks.inHelper(read);
-            // expect: UnlockedRead
-            tasks.ofValue(1, read);
-            // expect: UnlockedRead
-            tasks.addingValue(1, read);
-            // expect: UnlockedRead
-            tasks.storingId(read);
-            // expect: UnlockedRead
-            tasks.asLimit(read);
-            // expect: UnlockedRead
-            tasks.forAnotherRow(read);
-        }
+        long read = jdbc.queryForObject("SELECT MAX(id) FROM stock", Long.class);
+
+        // expect: none
+        tasks.direct(read);
+        // expect: none
+        tasks.inRepository(read);
+        // expect: none
+        tasks.inHelper(read);
+        // expect: UnlockedRead
+        tasks.ofValue(1, read);
+        // expect: UnlockedRead
+        tasks.addingValue(1, read);
+        // expect: UnlockedRead
+        tasks.storingId(read);
+        // expect: UnlockedRead
+        tasks.asLimit(read);
+        // expect: UnlockedRead
+        tasks.forAnotherRow(read);
     }
 }

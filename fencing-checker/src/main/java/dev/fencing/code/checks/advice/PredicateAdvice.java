@@ -57,12 +57,15 @@ public record PredicateAdvice(CallGraph graph, Declarations declarations) {
                 : finding;
     }
 
+    /** Whether a job is known to run the statement, beyond the {@code @FencedWrite} method that holds it. */
     private boolean isOfJob(Member member) {
         Stream<Member> writers = member.field()
                 .map(constant -> new Usages(graph.module())
                         .accesses(new ProgramIndex.KnownField(member.in(), constant))
                         .map(use -> use.member()))
                 .orElseGet(() -> Stream.of(member));
-        return Links.of(graph).above(writers).stream().anyMatch(new Roles(graph.module())::isJob);
+        Roles roles = new Roles(graph.module());
+        return Links.of(graph).above(writers).stream()
+                .anyMatch(each -> roles.isJob(each) && roles.fencedWrite(each).isEmpty());
     }
 }
