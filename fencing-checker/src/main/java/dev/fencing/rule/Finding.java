@@ -56,6 +56,7 @@ public record Finding(
 
     public Finding {
         edits = List.copyOf(edits);
+        remedy = remedy.filter(text -> !text.isEmpty());
     }
 
     /** Creates a finding whose rule says all about its fault. */
@@ -391,7 +392,7 @@ public record Finding(
     public Finding advising(Fix other) {
         return with(copy -> {
             copy.fix = other;
-            copy.remedy = other.parts().isEmpty() ? Optional.empty() : Optional.of(other.text());
+            copy.remedy = Optional.of(other.text());
         });
     }
 

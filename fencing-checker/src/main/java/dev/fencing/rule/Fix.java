@@ -68,8 +68,9 @@ public record Fix(List<Part> parts, List<String> subject, Set<SetUpStep> setUp) 
         return new Fix(parts, subject, steps);
     }
 
+    /** An empty text is no fix, so that a copy of a finding without one has none either. */
     public static Fix of(String text) {
-        return new Fix(List.of(new Part(Caller.ANY, text)), List.of());
+        return text.isEmpty() ? NONE : new Fix(List.of(new Part(Caller.ANY, text)), List.of());
     }
 
     public Fix about(List<String> declarations) {

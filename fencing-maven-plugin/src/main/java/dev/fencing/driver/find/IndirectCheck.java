@@ -71,9 +71,7 @@ public record IndirectCheck(IndirectWrites writes) {
     private static Finding explained(Finding finding) {
         return finding.paths()
                 .flatMap(paths -> paths.writes().get(0).indirection())
-                .map(how -> finding.saying(
-                        finding.message() + " " + how.explanation(),
-                        finding.remedy().orElse("")))
+                .map(how -> finding.saying(finding.message() + " " + how.explanation(), finding.fix()))
                 .orElse(finding);
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.NamedMethods;
 import dev.fencing.code.execution.Roles;
@@ -84,6 +85,10 @@ public final class PathFixes {
                 : Optional.empty();
         if (inJob.isPresent()) {
             return Fix.of(inJob.get());
+        }
+        if (Set.of(Start.REQUEST, Start.HANDLER).contains(route.start())
+                && JobCode.of(graph.module()).hasClaim(first)) {
+            return Fix.of(underClaim(first));
         }
         List<PathStep> below = chain.subList(1, chain.size());
         return switch (route.start()) {

@@ -37,6 +37,7 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
         this(orm, orm.entities(), new Roles(orm.graph().module()));
     }
 
+    /** The fix is empty if the user must choose from the rule's page. */
     public record Fault(String problem, String fix) {}
 
     /** A new row has no epoch to compare or to overwrite, so its insert needs only the job's fence. */
@@ -71,12 +72,11 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
         Member member = write.member();
         Set<Context> callers = orm.scopes().at(member, write.at());
         boolean byJob = isOfJob(write);
-        // A task can be stale, whoever has started it.
-        if (!byJob && callers.stream().noneMatch(each -> each.start() == Start.ESCAPED)) {
-            String writer = new WriterAdvice(orm.graph(), PathMessages.language(member)).inPlace(member, table) + ".";
-            return !callers.isEmpty() && callers.stream().allMatch(each -> each.start() == Start.REQUEST)
-                    ? Initiators.ONLY_REQUESTS + Names.capitalize(writer)
-                    : "If no job runs this code, " + writer;
+        if (!byJob) {
+            String writer = new WriterAdvice(orm.graph(), PathMessages.language(member)).inPlace(member, table);
+            // Other code may be a task that can be stale, so its exemption is on the rule's page.
+            boolean byRequests = !callers.isEmpty() && callers.stream().allMatch(each -> each.start() == Start.REQUEST);
+            return byRequests ? Initiators.ONLY_REQUESTS + Names.capitalize(writer) + "." : "";
         }
         // Hibernate would discard the changes to an immutable entity, however it was loaded.
         boolean mapsEpoch = mapped.stream()
