@@ -80,18 +80,25 @@ class Sync {
 
         // expect: none
         tasks.direct(read);
+
         // expect: none
         tasks.inRepository(read);
+
         // expect: none
         tasks.inHelper(read);
+
         // expect: UnlockedRead
         tasks.ofValue(1, read);
+
         // expect: UnlockedRead
         tasks.addingValue(1, read);
+
         // expect: UnlockedRead
         tasks.storingId(read);
+
         // expect: UnlockedRead
         tasks.asLimit(read);
+
         // expect: UnlockedRead
         tasks.forAnotherRow(read);
     }
