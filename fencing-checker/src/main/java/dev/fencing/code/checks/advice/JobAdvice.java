@@ -43,8 +43,9 @@ public record JobAdvice(CallGraph graph) {
     /** The expression that gives a {@code @FencedJob} its epoch. */
     public static final String CURRENT_EPOCH = "CurrentJob.execution().orElseThrow().token().epoch()";
 
-    private static final String ONE_AT_A_TIME = " Its runs then never overlap. For one run per period, add minInterval."
-            + " Work that each instance must do needs background = true instead.";
+    private static final String OF_ANY_TIMER =
+            " For one run per period, add minInterval. Work that each instance must do needs background = true instead.";
+    private static final String ONE_AT_A_TIME = " Its runs then never overlap." + OF_ANY_TIMER;
     private static final String WITHOUT_KEY =
             " All calls then take turns, unless you end the name with the key of the written rows, as in -#{#id}.";
     private static final String READ_AGAIN =
@@ -134,7 +135,7 @@ public record JobAdvice(CallGraph graph) {
         }
         return isTimer(member) && !graph.callers(member).isEmpty()
                 ? " Overlapping calls are then skipped, even that of a request or another job, which returns normally."
-                        + " For one run per period, add minInterval."
+                        + OF_ANY_TIMER
                 : ONE_AT_A_TIME;
     }
 
