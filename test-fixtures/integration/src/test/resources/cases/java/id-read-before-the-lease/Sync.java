@@ -24,6 +24,8 @@ class Store {
     JdbcTemplate jdbc;
 
     void set(long id, long quantity) { jdbc.update("UPDATE stock SET quantity = ? WHERE id = ?", quantity, id); }
+
+    void setAll(long quantity) { jdbc.update("UPDATE stock SET quantity = ?", quantity); }
 }
 
 @Service
@@ -60,6 +62,12 @@ class Tasks {
     public void forAnotherRow(long old) {
         store.set(old, 0);
         store.set(1, supplier.count(old));
+    }
+
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    public void forAllRows(long old) {
+        store.set(old, 0);
+        store.setAll(supplier.count(old));
     }
 
     @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
@@ -101,5 +109,8 @@ class Sync {
 
         // expect: UnlockedRead
         tasks.forAnotherRow(read);
+
+        // expect: UnlockedRead
+        tasks.forAllRows(read);
     }
 }

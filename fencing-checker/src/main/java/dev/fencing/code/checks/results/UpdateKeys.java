@@ -27,11 +27,14 @@ import java.util.stream.Stream;
 /** Finds the values that select the rows of a fenced update, such as the {@code id} in {@code store.set(id, 5)}. */
 final class UpdateKeys {
 
+    /** Stands among the positions of every callee that updates, so that one without a key counts too. */
+    private static final int UPDATES = -1;
+
     private final ProgramIndex module;
     private final Declarations declarations;
     private final MethodSummaries summaries;
     private final Fixpoint<Callee, Integer> positions =
-            new Fixpoint<>(callee -> Budget.separately(() -> parameters(callee)).orElse(Set.of()));
+            new Fixpoint<>(callee -> Budget.separately(() -> parameters(callee)).orElse(Set.of(UPDATES)));
 
     UpdateKeys(ProgramIndex module, Declarations declarations, MethodSummaries summaries) {
         this.module = module;
@@ -41,32 +44,45 @@ final class UpdateKeys {
 
     /** Returns the source texts of those that select the rows of every update in a body, or in its callees. */
     Set<String> in(MethodState body) {
-        List<Set<String>> ofUpdates = new ArrayList<>();
-        for (Expression each : body.callsInOrder()) {
-            List<Span> keys = new ArrayList<>();
-            body.executedBy(each).forEach(executed -> of(executed.use()).forEach(keys::add));
-            if (each instanceof Expression.Call call) {
-                body.site(call).flatMap(CallSite::callee).stream()
-                        .flatMap(callee -> positions.get(callee).stream())
-                        .filter(position -> position < call.arguments().size())
-                        .forEach(position ->
-                                keys.add(call.arguments().get(position).span()));
-            }
-            if (!keys.isEmpty() || isUpdate(body, each)) {
-                ofUpdates.add(keys.stream()
-                        .map(key -> SourceText.compact(body.file(), key))
-                        .collect(Collectors.toSet()));
-            }
-        }
+        return common(ofUpdates(body));
+    }
+
+    private static Set<String> common(List<Set<String>> ofUpdates) {
         return ofUpdates.stream()
                 .flatMap(Set::stream)
                 .filter(key -> ofUpdates.stream().allMatch(keys -> keys.contains(key)))
                 .collect(Collectors.toSet());
     }
 
-    private boolean isUpdate(MethodState body, Expression call) {
-        return body.executedBy(call).stream()
-                .flatMap(executed -> RowAccess.of(executed.use(), module.sql(), declarations::fenced).stream())
+    private List<Set<String>> ofUpdates(MethodState body) {
+        List<Set<String>> found = new ArrayList<>();
+        for (Expression each : body.callsInOrder()) {
+            List<Span> keys = new ArrayList<>();
+            body.executedBy(each).forEach(executed -> of(executed.use()).forEach(keys::add));
+            boolean updates = body.executedBy(each).stream().anyMatch(executed -> stores(executed.use()));
+            if (each instanceof Expression.Call call) {
+                Set<Integer> ofCallee = body.site(call)
+                        .flatMap(CallSite::callee)
+                        .map(positions::get)
+                        .orElse(Set.of());
+                updates |= ofCallee.contains(UPDATES);
+                ofCallee.stream()
+                        .filter(position -> position != UPDATES
+                                && position < call.arguments().size())
+                        .forEach(position ->
+                                keys.add(call.arguments().get(position).span()));
+            }
+            if (updates || !keys.isEmpty()) {
+                found.add(keys.stream()
+                        .map(key -> SourceText.compact(body.file(), key))
+                        .collect(Collectors.toSet()));
+            }
+        }
+        return found;
+    }
+
+    private boolean stores(SqlUse use) {
+        return RowAccess.of(use, module.sql(), declarations::fenced).stream()
                 .anyMatch(access -> !access.stored().isEmpty());
     }
 
@@ -74,15 +90,21 @@ final class UpdateKeys {
         List<Parameter> all =
                 module.methods().declaration(callee).map(Method::parameters).orElse(List.of());
         // A repository's method has its statement in an annotation.
-        List<Span> declared =
-                AnnotationSql.of(module, callee).stream().flatMap(this::of).toList();
-        Set<String> inBody = new HashSet<>();
-        summaries.bodies(callee).forEach(body -> inBody.addAll(in(body)));
-        return IntStream.range(0, all.size())
-                .filter(i -> declared.contains(all.get(i).span())
-                        || inBody.contains(all.get(i).name()))
+        List<SqlUse> declared = AnnotationSql.of(module, callee).stream().toList();
+        List<Span> declaredKeys = declared.stream().flatMap(this::of).toList();
+        List<Set<String>> inBodies = summaries.bodies(callee).stream()
+                .flatMap(body -> ofUpdates(body).stream())
+                .toList();
+        Set<String> names = common(inBodies);
+        Set<Integer> found = IntStream.range(0, all.size())
+                .filter(i -> declaredKeys.contains(all.get(i).span())
+                        || names.contains(all.get(i).name()))
                 .boxed()
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        if (!inBodies.isEmpty() || declared.stream().anyMatch(this::stores)) {
+            found.add(UPDATES);
+        }
+        return found;
     }
 
     private Stream<Span> of(SqlUse use) {
