@@ -63,6 +63,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -232,6 +233,10 @@ public final class JavaChecker {
     public CheckResult checkEveryMember(SourceFile file) {
         collectProtocols();
         return withAssumptions(file, this::checkWhole);
+    }
+
+    void reportTo(Consumer<String> progress) {
+        files.reportTo(progress);
     }
 
     void limitTo(Focus focus) {

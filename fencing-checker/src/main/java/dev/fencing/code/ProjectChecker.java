@@ -14,6 +14,7 @@ import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link JavaChecker} that knows the other inputs of its project, and lists entry points. This type is internal. */
@@ -31,6 +32,11 @@ public final class ProjectChecker {
     public static void followLocks(
             Module sources, Declarations declarations, FenceChecker sql, Surroundings surroundings, LocalDate today) {
         JavaChecker.inProject(sources, declarations, sql, surroundings, today);
+    }
+
+    /** Passes what is being done to {@code progress}, whenever that changes within the check of one file. */
+    public void reportTo(Consumer<String> progress) {
+        checker.reportTo(progress);
     }
 
     /** Skips the files outside a focus. Call it before any file is checked. */

@@ -15,5 +15,7 @@ public enum FaultKind {
     /** The statement claims a job outside a {@code @ClaimStatement} method. */
     UNMARKED_CLAIM,
     /** The value that is used as the epoch is not that of a claim. */
-    OTHER_EPOCH
+    OTHER_EPOCH,
+    /** The write is in an old migration. It is not shown, and only keeps the entry that a baseline may have for it. */
+    OLD_WRITE
 }

@@ -80,7 +80,9 @@ public final class FenceChecker {
      */
     public CheckResult history(List<Migration> migrations) {
         return Results.filter(
-                engine.history(migrations), finding -> true, site -> site.status() != WriteSite.Status.OLD);
+                engine.history(migrations, Optional.empty()),
+                finding -> true,
+                site -> site.status() != WriteSite.Status.OLD);
     }
 
     /**
@@ -88,7 +90,7 @@ public final class FenceChecker {
      * {@link #history} for when protection starts.
      */
     public List<Set<TableName>> protectedTables(List<Migration> migrations) {
-        return engine.protectedTables(migrations);
+        return engine.protectedTables(migrations, Optional.empty());
     }
 
     /** Returns the schema after these migrations, for {@link #knowing}. */

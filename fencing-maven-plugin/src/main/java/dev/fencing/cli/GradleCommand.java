@@ -230,8 +230,11 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
     }
 
     private void print(Report report, String prefix) {
-        for (ConsoleReport.Message message :
-                ConsoleReport.of(report, FrontEnd.GRADLE.pruneCommand(), FrontEnd.GRADLE::explainCommand)) {
+        for (ConsoleReport.Message message : ConsoleReport.of(
+                report,
+                FrontEnd.GRADLE.baselineCommand(),
+                FrontEnd.GRADLE.pruneCommand(),
+                FrontEnd.GRADLE::explainCommand)) {
             print((message.level() == ConsoleReport.Level.INFO ? prefix : "") + ReportOptions.withLevel(message));
         }
     }

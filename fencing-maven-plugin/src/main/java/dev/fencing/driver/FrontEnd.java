@@ -52,6 +52,10 @@ public enum FrontEnd {
                 "the PATH arguments");
     }
 
+    public String baselineCommand() {
+        return choose("mvn fencing:baseline", "gradle fencingBaseline", "the command 'baseline'");
+    }
+
     /** Returns the command that removes fixed findings from the baseline. */
     public String pruneCommand() {
         return choose(

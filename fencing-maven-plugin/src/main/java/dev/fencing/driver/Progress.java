@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.report.Printable;
 import java.time.Duration;
 import java.util.Timer;
 import java.util.TimerTask;
@@ -21,7 +22,8 @@ public final class Progress implements AutoCloseable {
                     @Override
                     public void run() {
                         output.accept("Still running after "
-                                + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s: " + activity);
+                                + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s: "
+                                + Printable.clean(activity));
                     }
                 },
                 interval.toMillis(),

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -56,19 +57,25 @@ public final class ConsoleReport {
 
     /** Returns the messages for Maven's log. */
     public static List<Message> of(Report report) {
-        return of(report, "mvn fencing:baseline -Dfencing.prune", Rule.EXPLAIN::concat);
+        return of(report, "mvn fencing:baseline", "mvn fencing:baseline -Dfencing.prune", Rule.EXPLAIN::concat);
     }
 
     /**
-     * Returns the messages. {@code pruneCommand} is how the user removes fixed findings from the baseline, and
-     * {@code explainCommand} gives the command that prints a page.
+     * Returns the messages. {@code baselineCommand} is how the user accepts findings, {@code pruneCommand} removes
+     * fixed ones from the baseline, and {@code explainCommand} gives the command that prints a page.
      */
-    public static List<Message> of(Report report, String pruneCommand, UnaryOperator<String> explainCommand) {
+    public static List<Message> of(
+            Report report, String baselineCommand, String pruneCommand, UnaryOperator<String> explainCommand) {
         PrintedFixes fixes = new PrintedFixes();
-        List<Message> messages = findings(report.findings(), each -> text(each, fixes, explainCommand));
+        Map<Urgency, List<ReportedFinding>> byUrgency = report.findings().stream()
+                .collect(Collectors.groupingBy(
+                        each -> Urgency.of(each, report.coverage()), TreeMap::new, Collectors.toList()));
+        List<Message> messages = new ArrayList<>();
+        byUrgency.values().forEach(own -> messages.addAll(findings(own, each -> text(each, fixes, explainCommand))));
         if (messages.size() < report.findings().size()) {
             messages.add(new Message(Level.INFO, FOLDED));
         }
+        outsideJobs(byUrgency, baselineCommand).ifPresent(messages::add);
         assumptions(report.findings()).forEach(messages::add);
         if (!report.stale().isEmpty()) {
             messages.add(new Message(
@@ -149,6 +156,28 @@ public final class ConsoleReport {
             }
         }
         return messages;
+    }
+
+    /** The command accepts every finding, so it must come after the other errors are fixed. */
+    private static Optional<Message> outsideJobs(
+            Map<Urgency, List<ReportedFinding>> byUrgency, String baselineCommand) {
+        int unused = byUrgency.getOrDefault(Urgency.UNUSED_CODE, List.of()).size();
+        int inFiles = byUrgency.getOrDefault(Urgency.SQL_FILE, List.of()).size();
+        List<String> parts = new ArrayList<>();
+        if (unused > 0) {
+            parts.add(Counted.of(unused, "error") + " in code that nothing is seen to call");
+        }
+        if (inFiles > 0) {
+            parts.add(Counted.of(inFiles, "error") + " in SQL files");
+        }
+        boolean hasOthers = byUrgency.containsKey(Urgency.JOB) || byUrgency.containsKey(Urgency.OTHER);
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Message(
+                        Level.WARNING,
+                        "Found " + String.join(", and ", parts) + ". If no job runs that, "
+                                + (hasOthers ? "fix the other errors first, and then " : "")
+                                + "accept it in a baseline with " + baselineCommand + "."));
     }
 
     /** Shows each annotation once, with what to verify and the errors that it helps to settle. */

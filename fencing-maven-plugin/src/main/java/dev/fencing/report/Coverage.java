@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param unreadable the number of files that could not be read completely
  * @param opaque database objects that may write and cannot be read, each with the reason
  * @param notes warnings about the configuration
+ * @param sqlFiles the paths of the migrations and scripts
  * @param inputs the status of each file and skipped part
  * @param guards the state of the guards, as far as it is shown
  * @param lacksClassPath whether the sources use libraries, and there was no class path to look them up
@@ -27,6 +28,7 @@ public record Coverage(
         List<String> opaque,
         List<String> notes,
         List<Input> inputs,
+        Set<String> sqlFiles,
         Overrides overrides,
         GuardStatus guards,
         boolean lacksClassPath) {

@@ -2,6 +2,7 @@ package dev.fencing.report;
 
 import dev.fencing.baseline.BaselineMatcher;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Severity;
 import java.util.Collections;
@@ -19,8 +20,13 @@ final class FollowedLinks {
 
     private FollowedLinks() {}
 
-    /** Whether a finding is not shown, because the writes behind it are. */
+    /** Whether a finding only serves to match a baseline. */
     static boolean isHidden(ReportedFinding reported) {
+        return isFollowed(reported) || reported.finding().faultKind() == FaultKind.OLD_WRITE;
+    }
+
+    /** Whether a finding is not shown, because the writes behind it are. */
+    private static boolean isFollowed(ReportedFinding reported) {
         return reported.finding()
                 .indirection()
                 .filter(each -> each.role() == Indirection.Role.FOLLOWED_LINK)
@@ -37,7 +43,7 @@ final class FollowedLinks {
                 .flatMap(each -> each.links().stream())
                 .collect(Collectors.toSet());
         return findings.stream()
-                .filter(each -> !isHidden(each)
+                .filter(each -> !isFollowed(each)
                         || !Collections.disjoint(
                                 each.finding().indirection().orElseThrow().links(), used))
                 .toList();
@@ -46,7 +52,8 @@ final class FollowedLinks {
     /** Returns the findings to show, given those that the matcher has left. */
     static List<ReportedFinding> shown(List<ReportedFinding> remaining, BaselineMatcher matcher) {
         Set<String> failing = remaining.stream()
-                .filter(each -> each.severity() == Severity.ERROR)
+                .filter(each ->
+                        each.severity() == Severity.ERROR && each.finding().faultKind() != FaultKind.OLD_WRITE)
                 .flatMap(each -> each.finding().indirection().stream())
                 .filter(each -> !each.isWrite())
                 .flatMap(each -> each.links().stream())

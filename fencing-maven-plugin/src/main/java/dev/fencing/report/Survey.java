@@ -7,6 +7,7 @@ import dev.fencing.rule.SurveyedJob.Guard;
 import dev.fencing.rule.SurveyedJob.Protection;
 import dev.fencing.rule.SurveyedJob.Written;
 import dev.fencing.rule.survey.InferredTable;
+import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +32,8 @@ public record Survey(
         List<SurveyedJobTable> jobTables,
         List<String> computed) {
 
+    private static final int LISTED = 2;
+
     static final String ORDER = "Faulty workers come first, and then the other jobs that can overwrite newer data.";
 
     /** A job with its file and line. */
@@ -42,12 +45,15 @@ public record Survey(
             boolean isDeclared,
             boolean isOfRequests,
             int otherWriters,
-            Optional<SurveyedJobTable> ofJobs) {
+            Optional<SurveyedJobTable> ofJobs) {}
 
+    /** A table that should be fenced, with its schema if the jobs name one. */
+    record Advised(TableName name, Table table) {
         String declaration() {
-            return isDeclared
+            return table.isDeclared()
                     ? "already declared"
-                    : "@FencedTable(value = " + quoted(name) + ", fence = Fence.TRANSACTION, requestsMayWrite = true)";
+                    : "@FencedTable(value = " + quoted(name.toString())
+                            + ", fence = Fence.TRANSACTION, requestsMayWrite = true)";
         }
     }
 
@@ -152,7 +158,23 @@ public record Survey(
 
         public String advice() {
             return ofTables()
+                    + ofThreads()
                     + (job.effects().isEmpty() ? "" : " It can send twice, so give what it sends an idempotency key.");
+        }
+
+        /** The worker of a job table is fenced by its claim, on whichever thread it runs. */
+        private String ofThreads() {
+            return job.elsewhere().isEmpty() || claimed.isPresent()
+                    ? ""
+                    : " The writes in " + Counted.list(job.elsewhere(), LISTED)
+                            + " can run on another thread, where a lease on " + job.name()
+                            + " fences nothing. The check says how to fence them.";
+        }
+
+        /** Whether its advice is to fence a table that it writes. */
+        private boolean needsFence(Use use) {
+            return use.table().ofJobs().isEmpty()
+                    && (use.written().form().isRisky() || isFenced() || isUnprovedWorker());
         }
 
         private String ofTables() {
@@ -320,17 +342,26 @@ public record Survey(
         return jobTables.stream().filter(SurveyedJobTable::isUnsure).toList();
     }
 
-    /** Returns the tables that hold no jobs. */
-    List<Table> business() {
-        return tables.stream().filter(table -> table.ofJobs().isEmpty()).toList();
+    /** Returns the tables to fence, other than those that hold jobs. */
+    List<Advised> advised() {
+        List<Advised> all = jobs.stream()
+                .flatMap(job -> job.uses().stream().filter(job::needsFence))
+                .flatMap(use -> use.written().names().stream()
+                        .sorted(Comparator.comparing(TableName::toString))
+                        .map(name -> new Advised(name, use.table())))
+                .distinct()
+                .toList();
+        // A declaration without a schema covers the table in every schema.
+        return all.stream()
+                .filter(each -> each.name().schema().isEmpty()
+                        || !all.contains(new Advised(TableName.of(each.name().name()), each.table())))
+                .toList();
     }
 
     /** Says how to protect those tables. The worker of a job table is fenced by its own claim. */
     String howToProtect() {
         boolean needsLease = jobs.stream()
-                .anyMatch(job -> job.claimed().isEmpty()
-                        && job.uses().stream()
-                                .anyMatch(use -> use.table().ofJobs().isEmpty()));
+                .anyMatch(job -> job.claimed().isEmpty() && job.uses().stream().anyMatch(job::needsFence));
         String fence = needsLease
                 ? "annotate its jobs with @FencedJob and transactions = EACH"
                         + (sureJobTables().isEmpty() ? "" : " unless they work on a job table")

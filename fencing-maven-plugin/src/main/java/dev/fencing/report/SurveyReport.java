@@ -54,16 +54,16 @@ public final class SurveyReport {
             lines.add("  advice: " + entry.advice());
         });
         more("", survey.jobs().size() - LISTED_JOBS, "more job").ifPresent(lines::add);
-        List<Survey.Table> business = survey.business();
-        if (!business.isEmpty()) {
+        List<Survey.Advised> advised = survey.advised();
+        if (!advised.isEmpty()) {
             lines.addAll(List.of("", survey.howToProtect()));
         }
-        business.stream()
+        advised.stream()
                 .limit(LISTED_TABLES)
-                .forEach(table -> lines.add("  " + (table.isDeclared() ? table.name() + ", " : "") + table.declaration()
-                        + " // " + Counted.of(table.otherWriters(), "other writer")));
-        more("  ", business.size() - LISTED_TABLES, "more table").ifPresent(lines::add);
-        if (!business.isEmpty() && survey.jobTables().isEmpty()) {
+                .forEach(each -> lines.add("  " + (each.table().isDeclared() ? each.name() + ", " : "")
+                        + each.declaration() + " // " + Counted.of(each.table().otherWriters(), "other writer")));
+        more("  ", advised.size() - LISTED_TABLES, "more table").ifPresent(lines::add);
+        if (!advised.isEmpty() && survey.jobTables().isEmpty()) {
             lines.add("If your workers claim their jobs from one of these tables, see " + explain.apply("claim-tables")
                     + " instead.");
         }
@@ -247,8 +247,8 @@ public final class SurveyReport {
             return survey.computed().stream().map(each -> COMPUTED + each).toList();
         }
 
-        boolean hasBusiness() {
-            return !survey.business().isEmpty();
+        boolean hasAdvised() {
+            return !survey.advised().isEmpty();
         }
 
         boolean partial() {

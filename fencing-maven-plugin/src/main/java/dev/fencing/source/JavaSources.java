@@ -411,7 +411,7 @@ public final class JavaSources {
             BiFunction<String, String, List<CallPaths.Entry>> jobs) {}
 
     /**
-     * The same, passing each path to {@code progress} before its file is checked.
+     * The same, passing what is being done to {@code progress}.
      *
      * @param statements the tables that the statements of mapper files leave to their callers to fence, by method
      * @param named the writes of other files; the result has those whose callers were followed
@@ -431,17 +431,23 @@ public final class JavaSources {
         if (declarations.isEmpty()) {
             return new Checked(CheckResult.empty(), List.of(), Set.of(), (id, table) -> List.of());
         }
+        progress.accept("resolving the types and calls in the sources");
         ProjectChecker java = new ProjectChecker(
                 module,
                 declarations,
                 checker,
                 new Surroundings(answering, statements, mapperSql, others, named, unreliable),
                 today);
+        java.reportTo(progress);
         java.limitTo(focus);
         List<Finding> findings = new ArrayList<>();
         List<WriteSite> sites = new ArrayList<>();
-        for (SourceFile file : read) {
-            progress.accept(file.path());
+        for (int i = 0; i < read.size(); i++) {
+            SourceFile file = read.get(i);
+            // The first file's check also does the work that all files share.
+            if (i > 0) {
+                progress.accept("checking source file " + (i + 1) + " of " + read.size() + " (" + file.path() + ")");
+            }
             CheckResult result = checked(java, file);
             if (lateFailure(file).isEmpty()) {
                 findings.addAll(result.findings());

@@ -68,6 +68,7 @@ class ConsoleReportTest {
                 List.of("B.kt: not read"),
                 List.of("A note."),
                 List.of(),
+                Set.of(),
                 Overrides.NONE,
                 GuardStatus.NONE,
                 false);

@@ -28,6 +28,7 @@ final class Reports {
                 List.of(),
                 List.of(),
                 List.of(),
+                Set.of(),
                 Overrides.NONE,
                 GuardStatus.NONE,
                 false);

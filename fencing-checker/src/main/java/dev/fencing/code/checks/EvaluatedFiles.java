@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -48,6 +49,7 @@ public final class EvaluatedFiles {
     private final Set<String> withResults = new HashSet<>();
 
     private Set<String> skipped = Set.of();
+    private Consumer<String> progress = activity -> {};
 
     /** {@code needsEveryFile} tells whether a later check also looks at the files that cannot write. */
     public EvaluatedFiles(
@@ -75,6 +77,11 @@ public final class EvaluatedFiles {
         Set<String> quiet = new HashSet<>(selfContained);
         quiet.removeAll(withResults);
         return new Focus(members, selfContained, quiet);
+    }
+
+    /** The check of one file can evaluate all others, so only this class knows what takes the time. */
+    public void reportTo(Consumer<String> listener) {
+        progress = listener;
     }
 
     boolean isSkipped(SourceFile file) {
@@ -163,6 +170,7 @@ public final class EvaluatedFiles {
     }
 
     private LocalResult evaluate(SourceFile file, Predicate<Span> members) {
+        progress.accept("finding the writes in " + file.path());
         return checker.acrossStatements(sql -> {
             int before = program.protocols().contributions();
             LocalResult result = fileChecker.check(file, members, sql);
@@ -176,6 +184,7 @@ public final class EvaluatedFiles {
             }
             writes.put(file, result.writes());
             listed.put(file.path(), result.findings().sites());
+            progress.accept("following the calls that lead to writes");
             return result;
         });
     }

@@ -54,6 +54,9 @@ public final class NewRows {
 
     private boolean isCreated;
 
+    /** Whether a library copies the key of another object into it. */
+    private boolean hasCopiedKey;
+
     private NewRows(OrmAnalysis orm, Entity entity, List<KnownField> keyFields) {
         this.orm = orm;
         this.graph = orm.graph();
@@ -65,6 +68,16 @@ public final class NewRows {
     public static boolean areSavedBy(OrmAnalysis orm, Member member, Expression.Call save, Entity entity) {
         return Budget.separately(() -> new NewRows(orm, entity, orm.entities().keyFields(entity)).inserts(member, save))
                 .orElse(false);
+    }
+
+    /** Whether the code is seen to give the saved object a key that a row may have already. */
+    public static boolean areGivenOldKey(OrmAnalysis orm, Member member, Expression.Call save, Entity entity) {
+        NewRows rows = new NewRows(orm, entity, orm.entities().keyFields(entity));
+        return Budget.separately(() -> {
+                    rows.trace(member, save);
+                    return rows.hasCopiedKey || !rows.hasOnlyNewKeys();
+                })
+                .orElse(true);
     }
 
     /** Returns the values that the code gives one field of the object that a call saves. */
@@ -121,6 +134,10 @@ public final class NewRows {
         }
         keyFields.forEach(field ->
                 field.field().initializer().ifPresent(value -> keys.add(new Mention(Member.of(field), value))));
+        return hasOnlyNewKeys();
+    }
+
+    private boolean hasOnlyNewKeys() {
         return keys.stream()
                 .allMatch(key -> Trees.isLiteral(key.at(), "null")
                         || new FreshValues(graph.module()).repeated(key).isEmpty());
@@ -198,11 +215,29 @@ public final class NewRows {
                 if (body.type(use).isContainer() && Containers.mutates(call.name())) {
                     follow(body.member(), call.arguments());
                 }
+                hasCopiedKey |= copiesKey(body, call, use);
                 isTraced &= ManagedEntities.copiesInto(body.owner(call), call.name())
                                 .isEmpty()
                         && !(body.type(use).isContainer() && orm.types().mayFill(body, call, use));
             }
         }
+    }
+
+    /**
+     * Whether a call such as {@code copyProperties(stored, fresh)} copies a key. A further argument may leave it out.
+     */
+    private boolean copiesKey(TypedBody body, Expression.Call call, Expression target) {
+        List<Expression> arguments = call.arguments();
+        return ManagedEntities.copiesInto(body.owner(call), call.name())
+                .filter(into ->
+                        arguments.size() == 2 && arguments.get(into).span().equals(target.span()))
+                .map(into -> body.type(arguments.get(1 - into)).name())
+                .filter(source -> keyFields.stream()
+                        .anyMatch(key -> graph.module().withSupertypes(source).stream()
+                                .anyMatch(type -> graph.module()
+                                        .field(type, key.field().name())
+                                        .isPresent())))
+                .isPresent();
     }
 
     private void result(TypedBody body, Expression.Call call) {

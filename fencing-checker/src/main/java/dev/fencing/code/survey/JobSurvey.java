@@ -6,6 +6,7 @@ import dev.fencing.code.checks.jobs.EffectCalls;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.BatchParts;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
@@ -32,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -52,8 +54,15 @@ public final class JobSurvey {
      * @param isTold whether one of the methods has told the class of the written object
      * @param flushes whether a change to an entity is likely to be stored here
      * @param reads what the reads up to the step have locked and returned
+     * @param leavesThread whether the path has been handed to another thread
      */
-    private record Trail(PathStep step, Chain chain, boolean isTold, boolean flushes, EarlierReads.State reads) {
+    private record Trail(
+            PathStep step,
+            Chain chain,
+            boolean isTold,
+            boolean flushes,
+            EarlierReads.State reads,
+            boolean leavesThread) {
         List<Member> calls() {
             return chain.calls();
         }
@@ -169,6 +178,11 @@ public final class JobSurvey {
                         .toList(),
                 effects,
                 names(run.jobs()),
+                names(tables.values().stream()
+                        .flatMap(List::stream)
+                        .filter(Trail::leavesThread)
+                        .map(each -> each.step().member())
+                        .toList()),
                 names(unclear));
     }
 
@@ -192,6 +206,9 @@ public final class JobSurvey {
         }
         return new Written(
                 first.table(),
+                writes.stream()
+                        .flatMap(each -> forms.namesOf(each.step()).stream())
+                        .collect(Collectors.toSet()),
                 names(byForm.firstEntry().getValue().calls()),
                 byForm.firstKey(),
                 guards,
@@ -250,7 +267,7 @@ public final class JobSurvey {
                     && !call.callee().isCompiled()) {
                 unclear.add(step.member());
             } else if (!run.jobs().contains(call.callee())
-                    && seen.add(List.of(call, trail.isTold(), trail.flushes(), trail.reads()))) {
+                    && seen.add(List.of(call, trail.isTold(), trail.flushes(), trail.reads(), trail.leavesThread()))) {
                 Chain calls = new Chain(Stream.concat(trail.calls().stream(), Stream.of(call.callee()))
                         .toList());
                 boolean flushes = stored.flushes(step.member(), call.callee(), trail.flushes());
@@ -262,7 +279,8 @@ public final class JobSurvey {
                                 calls,
                                 trail.isTold() || next.reach().open().isEmpty(),
                                 flushes,
-                                reads.at(next, trail.reads(), isProxied))));
+                                reads.at(next, trail.reads(), isProxied),
+                                trail.leavesThread())));
             }
         }
         return found;
@@ -286,7 +304,8 @@ public final class JobSurvey {
                             new Chain(List.copyOf(calls)),
                             step.reach().open().isEmpty(),
                             stored.flushes(List.copyOf(calls)),
-                            reads.at(step, EarlierReads.State.NONE, true)));
+                            reads.at(step, EarlierReads.State.NONE, true),
+                            paths.start(step).equals(Optional.of(Start.ESCAPED))));
                 }
             }
         }

@@ -17,15 +17,19 @@ import dev.fencing.code.models.mapping.VersionedEntities;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.SurveyedJob.Form;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.survey.SqlForms;
 import dev.fencing.table.TableName;
+import dev.fencing.write.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,11 +51,7 @@ final class WriteForms {
     /** @param hasLoaded whether the job changes or saves an entity of the table that it has loaded */
     Form of(PathStep write, EarlierReads.Source source, boolean hasLoaded) {
         TableName table = write.reach().table().name();
-        List<Form> ofSql = write.own().stream()
-                .flatMap(each -> each.statements().stream())
-                .flatMap(each -> each.whole().stream())
-                .map(sql -> SqlForms.of(graph.module().sql().parse(sql), table))
-                .toList();
+        List<Form> ofSql = sqlOf(write).map(sql -> SqlForms.of(sql, table)).toList();
         Form form = ofSql.isEmpty() ? generated(write, source, hasLoaded) : SqlForms.riskiest(ofSql.stream());
         if (write.at() instanceof Expression.Call call
                 && form != Form.INSERTS
@@ -61,6 +61,34 @@ final class WriteForms {
             return source == EarlierReads.Source.RESELECTED ? Form.DELETES_RESELECTED : Form.DELETES_READ;
         }
         return form == Form.SAVES_LOADED && isVersioned(table) ? Form.VERSIONED : form;
+    }
+
+    /**
+     * Returns the names by which a write addresses its table: those in its SQL, or else those of the table's entities.
+     */
+    List<TableName> namesOf(PathStep write) {
+        TableName table = write.reach().table().name();
+        List<TableName> inSql = sqlOf(write)
+                .flatMap(sql -> sql.writes().stream())
+                .flatMap(each -> Target.tableOf(each).stream())
+                .filter(table::matches)
+                .toList();
+        List<TableName> mapped = entitiesOf(table).stream()
+                .flatMap(entity -> entity.rows().stream())
+                .filter(table::matches)
+                .toList();
+        // JPQL names an entity, which may have the name of its table.
+        if (mapped.isEmpty() || inSql.stream().anyMatch(name -> name.schema().isPresent())) {
+            return inSql.isEmpty() ? List.of(table) : inSql;
+        }
+        return mapped;
+    }
+
+    private Stream<ParsedSql> sqlOf(PathStep write) {
+        return write.own().stream()
+                .flatMap(each -> each.statements().stream())
+                .flatMap(each -> each.whole().stream())
+                .map(graph.module().sql()::parse);
     }
 
     /**
@@ -146,10 +174,33 @@ final class WriteForms {
         }
         // A new object with an assigned id replaces the row that has this id, unless the id is new too.
         List<Entity> saved = entitiesOf(write.reach().table().name());
-        Predicate<Entity> isNew =
-                entity -> (name.startsWith("save") && orm.entities().isInsertedWhenNew(entity))
-                        || hasNewKey(write.member(), call, entity);
-        return !saved.isEmpty() && saved.stream().allMatch(isNew) ? Form.INSERTS : Form.BY_KEY;
+        return !saved.isEmpty() && saved.stream().allMatch(entity -> inserts(write.member(), call, entity))
+                ? Form.INSERTS
+                : Form.BY_KEY;
+    }
+
+    private boolean inserts(Member member, Expression.Call save, Entity entity) {
+        // Spring Data goes by the version if there is one, and then inserts whatever the key is.
+        if (save.name().startsWith("save") && orm.entities().nullVersion(entity).isPresent()) {
+            return true;
+        }
+        return hasNewKey(member, save, entity)
+                || (isKeyGenerated(entity) && !NewRows.areGivenOldKey(orm, member, save, entity));
+    }
+
+    /** A callback may also generate the key, just before the insert. */
+    private boolean isKeyGenerated(Entity entity) {
+        List<KnownField> keys = orm.entities().keyFields(entity);
+        return orm.entities().hasGeneratedKey(entity)
+                || graph.applicationTypes(entity.className())
+                        .flatMap(Known::methods)
+                        .filter(each -> Trees.hasAnnotation(each.method().annotations(), "PrePersist"))
+                        .map(graph::body)
+                        .anyMatch(body -> body.syntax().expressions().stream()
+                                .anyMatch(each -> each instanceof Expression.Assignment assignment
+                                        && body.field(assignment.target())
+                                                .filter(keys::contains)
+                                                .isPresent()));
     }
 
     /** If no code is seen to assign the key, it may get any value. */

@@ -37,6 +37,7 @@ import dev.fencing.table.Wording;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -235,21 +236,25 @@ public final class SqlChecker {
         return prefilter.mayBeRelevant(sql.text().chars(), MYBATIS.contains(notation));
     }
 
-    /** Checks migrations in execution order, and then their undo scripts. The result also lists the old writes. */
-    public CheckResult history(List<Migration> migrations) {
-        return acrossStatements(checker -> checker.checkHistory(migrations));
+    /**
+     * Checks migrations in execution order, and then their undo scripts. The result also lists the old writes.
+     *
+     * @param leaseTable see {@link ProtectionTimeline#forHistory}
+     */
+    public CheckResult history(List<Migration> migrations, Optional<TableName> leaseTable) {
+        return acrossStatements(checker -> checker.checkHistory(migrations, leaseTable));
     }
 
-    public ProtectionTimeline timeline(List<Migration> migrations) {
-        return ProtectionTimeline.forHistory(tables, migrations, HistoryLoader.load(migrations, relevantNames), schema);
+    public ProtectionTimeline timeline(List<Migration> migrations, Optional<TableName> leaseTable) {
+        return ProtectionTimeline.forHistory(tables, migrations, load(migrations, leaseTable), schema, leaseTable);
     }
 
     /**
      * Returns, for each migration, the declared tables that may already be protected when it runs (see
      * {@link ProtectionTimeline}).
      */
-    public List<Set<TableName>> protectedTables(List<Migration> migrations) {
-        ProtectionTimeline timeline = timeline(migrations);
+    public List<Set<TableName>> protectedTables(List<Migration> migrations, Optional<TableName> leaseTable) {
+        ProtectionTimeline timeline = timeline(migrations, leaseTable);
         return IntStream.range(0, migrations.size())
                 .mapToObj(migration -> tables.all().stream()
                         .filter(table -> timeline.isProtectedDuring(table, migration))
@@ -266,9 +271,15 @@ public final class SqlChecker {
         return builder.schema();
     }
 
-    private CheckResult checkHistory(List<Migration> migrations) {
-        List<ParsedScript> scripts = HistoryLoader.load(migrations, relevantNames);
-        ProtectionTimeline timeline = ProtectionTimeline.forHistory(tables, migrations, scripts, schema);
+    private List<ParsedScript> load(List<Migration> migrations, Optional<TableName> leaseTable) {
+        Set<String> names = new HashSet<>(relevantNames);
+        leaseTable.ifPresent(table -> names.add(table.name()));
+        return HistoryLoader.load(migrations, names);
+    }
+
+    private CheckResult checkHistory(List<Migration> migrations, Optional<TableName> leaseTable) {
+        List<ParsedScript> scripts = load(migrations, leaseTable);
+        ProtectionTimeline timeline = ProtectionTimeline.forHistory(tables, migrations, scripts, schema, leaseTable);
         SqlOrigin origin = new SqlOrigin.Migration();
         ScriptChecker checker = scriptChecker(timeline, origin, EpochBindings.unknown());
         List<CheckResult> results = new ArrayList<>();

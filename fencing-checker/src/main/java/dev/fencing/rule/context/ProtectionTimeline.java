@@ -25,8 +25,9 @@ import java.util.function.Predicate;
  *
  * <p>Protection starts at the end of the migration that adds the epoch column. For a table that is declared without an
  * epoch column, it starts with the migration that installs its guards, or else at the end of the one that creates it.
- * If there is no such migration, the table is protected from the start. {@link #isProtectedDuring} alone decides
- * whether a migration is old.
+ * With {@code requestsMayWrite}, it starts no earlier than the migration that creates the lease table. If there is no
+ * such migration, the table is protected from the start. {@link #isProtectedDuring} alone decides whether a migration
+ * is old.
  */
 public final class ProtectionTimeline {
 
@@ -47,8 +48,8 @@ public final class ProtectionTimeline {
     /** For each table, the index of the migration at whose end its protection starts. */
     private final Map<DeclaredTable, Integer> startedIn = new HashMap<>();
 
-    /** The tables whose protection starts with their guards, and so already in the migration that installs them. */
-    private final Set<DeclaredTable> startedByGuards = new HashSet<>();
+    /** The tables whose protection starts with their guards or the lease table, and so already in that migration. */
+    private final Set<DeclaredTable> postponed = new HashSet<>();
 
     private final List<Migration.Timing> timings = new ArrayList<>();
     private final Map<DeclaredTable, Creation> created = new LinkedHashMap<>();
@@ -93,12 +94,18 @@ public final class ProtectionTimeline {
         return timeline;
     }
 
+    /** @param leaseTable empty if the lease table is to postpone nothing */
     public static ProtectionTimeline forHistory(
-            DeclaredTables tables, List<Migration> migrations, List<ParsedScript> scripts, Schema initial) {
+            DeclaredTables tables,
+            List<Migration> migrations,
+            List<ParsedScript> scripts,
+            Schema initial,
+            Optional<TableName> leaseTable) {
         ProtectionTimeline timeline = new ProtectionTimeline(tables, scripts, initial, Optional.empty());
         timeline.findStarts(scripts, initial);
         migrations.forEach(migration -> timeline.timings.add(migration.timing()));
         timeline.postponeUntilGuarded(scripts);
+        leaseTable.ifPresent(name -> timeline.postponeUntilLeased(scripts, name));
         return timeline;
     }
 
@@ -119,7 +126,7 @@ public final class ProtectionTimeline {
 
     /** Whether the migration with this index can run while the table is protected. */
     public boolean isProtectedDuring(DeclaredTable table, int migration) {
-        if (isProtectedAfter(table, startedByGuards.contains(table) ? migration : migration - 1)) {
+        if (isProtectedAfter(table, postponed.contains(table) ? migration : migration - 1)) {
             return true;
         }
         return switch (timings.isEmpty() ? Migration.Timing.IN_ORDER : timings.get(migration)) {
@@ -178,12 +185,31 @@ public final class ProtectionTimeline {
                     .filter(table -> !table.hasEpochColumn())
                     .forEach(table -> guardedIn.putIfAbsent(table, script.migration()));
         }
-        guardedIn.forEach((table, migration) -> {
-            if (migration > startedIn.getOrDefault(table, FROM_THE_START)) {
-                startedIn.put(table, migration);
-                startedByGuards.add(table);
+        guardedIn.forEach(this::postpone);
+    }
+
+    /** A table with {@code requestsMayWrite} gets no guards, but no job had a lease before the lease table existed. */
+    private void postponeUntilLeased(List<ParsedScript> scripts, TableName leaseTable) {
+        Optional<ParsedScript> creating =
+                scripts.stream().filter(script -> creates(script, leaseTable)).findFirst();
+        for (DeclaredTable table : tables.all()) {
+            if (table instanceof DeclaredTable.Fenced fenced && fenced.table().requestsMayWrite()) {
+                creating.ifPresent(script -> postpone(table, script.migration()));
             }
-        });
+        }
+    }
+
+    private static boolean creates(ParsedScript script, TableName table) {
+        return script.schemaSteps().stream()
+                .flatMap(step -> step.changes().stream())
+                .anyMatch(change -> change instanceof SchemaChange.CreateTable create && table.matches(create.table()));
+    }
+
+    private void postpone(DeclaredTable table, int migration) {
+        if (migration > startedIn.getOrDefault(table, FROM_THE_START)) {
+            startedIn.put(table, migration);
+            postponed.add(table);
+        }
     }
 
     private void findStarts(List<ParsedScript> scripts, Schema initial) {

@@ -1,6 +1,7 @@
 package dev.fencing.rule.survey;
 
 import dev.fencing.table.ClaimTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -132,7 +133,44 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
                 && table.changes().stream()
                         .anyMatch(each -> each.value(status).constants().equals(held)
                                 && table.order().isOnlyOfRequests(each));
-        return hasLease() && !setsDueDate;
+        return hasLease() && !setsDueDate && !removesFinishedRows() && !replacesRow();
+    }
+
+    /**
+     * A reaper looks only for rows that are in progress. Retention also takes those that have reached their last
+     * status.
+     */
+    private boolean removesFinishedRows() {
+        return hasStatus()
+                && takeovers().stream()
+                        .flatMap(each -> each.accepted(status).stream())
+                        .anyMatch(each -> !held.contains(each) && isLastStatus(each));
+    }
+
+    /**
+     * Whether an end stores a status, after which its worker does nothing more, and from which no reaper returns a row.
+     */
+    private boolean isLastStatus(String value) {
+        List<SurveyedStatement> ends = ends().toList();
+        List<SurveyedStatement> storing = ends.stream()
+                .filter(each -> each.value(status).constants().contains(value))
+                .toList();
+        return !storing.isEmpty()
+                && !claim.testsAge(lease)
+                && ends.stream()
+                        .noneMatch(next -> !storing.contains(next)
+                                && table.order().followsWithoutFailure(next, storing, List.of(claim)));
+    }
+
+    /** Code that marks a row and inserts its successor goes on with the new row, so nobody works on the marked one. */
+    private boolean replacesRow() {
+        List<SurveyedStatement> between = new ArrayList<>(takeovers());
+        table.all().stream()
+                .filter(each -> each.kind() == SurveyedStatement.Kind.INSERT)
+                .forEach(between::add);
+        return claim.changesRow()
+                && isEnded()
+                && ends().noneMatch(each -> table.order().followsWithoutFailure(each, List.of(claim), between));
     }
 
     /** Counts the signs of a claim. A retry also stores a status and a time that another statement waits for. */

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks a live database and returns its report. */
 public final class DatabaseRun {
@@ -123,6 +124,7 @@ public final class DatabaseRun {
                 live.unread(),
                 notes,
                 List.of(),
+                Set.of(),
                 new Overrides(config.controls().severities(), Map.of()),
                 status(live.intactGuards()),
                 false);

@@ -124,6 +124,10 @@ final class InputAccount {
                 List.of(),
                 notes,
                 statuses,
+                Stream.of(Step.textsOf(inputs.histories()), inputs.scripts().stream(), inputs.undoing().stream())
+                        .flatMap(each -> each)
+                        .map(SqlSource::path)
+                        .collect(Collectors.toSet()),
                 overrides,
                 guards,
                 lacksClassPath);

@@ -16,9 +16,11 @@ import dev.fencing.report.Coverage;
 import dev.fencing.report.OtherLanguages;
 import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.rule.check.UnreadPartCheck;
 import dev.fencing.rule.parse.DialectChooser;
+import dev.fencing.rule.result.Results;
 import dev.fencing.source.JavaSources;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
@@ -65,17 +67,20 @@ public final class ModuleReports {
     public Report of(LoadedModule module, ProgramCheck.Found found) {
         CheckConfig config = module.config();
         Inputs inputs = module.inputs().withoutScripts(module.overrides().excludedPaths());
+        // The findings of old writes only serve to match a baseline.
+        CheckResult current = Results.filter(found.result(), each -> each.faultKind() != FaultKind.OLD_WRITE);
+        CheckResult old =
+                Results.filter(found.result(), each -> each.faultKind() == FaultKind.OLD_WRITE, site -> false);
         InputAccount account = new InputAccount(
                 inputs,
-                found.result(),
+                current,
                 sources.ofUnknownEntities(inputs.entityWrites(), declarations, today),
                 new DialectChooser(config.dialect(), program.drivers()).of(SqlText.of("")));
         BrokenGuards guards = BrokenGuards.in(inputs, declarations);
         CheckResult foreign = ForeignDeclarations.in(inputs, declarations, config.frontEnd());
-        RefusedWrites refused = RefusedWrites.in(config, inputs, others(module), declarations, found.result());
+        RefusedWrites refused = RefusedWrites.in(config, inputs, others(module), declarations, current);
         CheckResult result = ForeignDeclarations.withoutRepeats(
-                        UnreadPartCheck.addTo(
-                                refused.completeFixes(found.result()), account.toReport(), declarations, today),
+                        UnreadPartCheck.addTo(refused.completeFixes(current), account.toReport(), declarations, today),
                         foreign)
                 .and(refused.result())
                 .and(foreign)
@@ -95,7 +100,7 @@ public final class ModuleReports {
             requireSomething(module, coverage, foreign);
         }
         texts.putAll(refused.texts());
-        return Report.of(result, texts, coverage).withEntryPoints(found.entryPoints(), texts);
+        return Report.of(result.and(old), texts, coverage).withEntryPoints(found.entryPoints(), texts);
     }
 
     private List<Inputs> others(LoadedModule module) {

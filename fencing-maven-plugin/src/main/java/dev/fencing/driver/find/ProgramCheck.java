@@ -8,6 +8,7 @@ import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.migration.LeaseTable;
 import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.report.Counted;
 import dev.fencing.rule.CheckResult;
@@ -341,7 +342,7 @@ public final class ProgramCheck {
                 mapperSql(),
                 MapperStatement.unreliable(statements().toList()),
                 named,
-                progress.counting("source file", sources.size()));
+                progress::now);
         return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints(), java.followed(), java.jobs());
     }
 
@@ -385,8 +386,20 @@ public final class ProgramCheck {
         return schemas.getOrDefault(module, Schema.unknown());
     }
 
-    private static MigrationCheck migrations(LoadedModule module, FenceChecker checker) {
-        return new MigrationCheck(module.inputs(), checker, module.config().dialect());
+    private MigrationCheck migrations(LoadedModule module, FenceChecker checker) {
+        return new MigrationCheck(module.inputs(), checker, module.config().dialect(), leaseTable(module));
+    }
+
+    /** The application that configures the name may be in a module without migrations. */
+    private Optional<TableName> leaseTable(LoadedModule module) {
+        if (declarations.fenced().stream().noneMatch(FencedTable::requestsMayWrite)) {
+            return Optional.empty();
+        }
+        return TableName.parse(Stream.concat(Stream.of(module), group.stream())
+                .flatMap(each -> each.inputs().tools().leaseTable().stream())
+                .map(Setting::withDefaults)
+                .findFirst()
+                .orElse(LeaseTable.DEFAULT_NAME));
     }
 
     private Map<String, List<SqlSource>> mapperSql() {

@@ -9,10 +9,12 @@ import dev.fencing.driver.read.KotlinFiles;
 import dev.fencing.report.JoinedFindings;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +58,8 @@ public record CheckedModule(
         Set<Finding> seen = new HashSet<>();
         List<ReportedFinding> findings = all.stream()
                 .flatMap(each -> each.report().findings().stream())
+                // A write that is old in one module's history may be new in another's.
+                .sorted(Comparator.comparing(each -> each.finding().faultKind() == FaultKind.OLD_WRITE))
                 // Two modules can read the same file, or show the same finding.
                 .filter(each -> seen.add(each.finding()))
                 .toList();

@@ -51,17 +51,17 @@ final class HistoryResults {
     }
 
     /**
-     * Adds a warning for each old write that may be new. Call it after {@link #add}.
+     * Adds what remains of the findings that old writes would have if they were new. Call it after {@link #add}.
      *
-     * @param ifNew the result of a history in which any migration can run late
+     * @param ifNew the result of a history in which fewer migrations are old
      */
-    void addDoubts(CheckResult ifNew, Function<Finding, Optional<Finding>> warning) {
+    void addOld(CheckResult ifNew, Function<Finding, Optional<Finding>> remains) {
         Set<Position> known = findings.stream().map(Position::of).collect(Collectors.toSet());
         ifNew.findings().stream()
                 .filter(finding -> !known.contains(Position.of(finding)))
-                .flatMap(finding -> warning.apply(finding).stream())
+                .flatMap(finding -> remains.apply(finding).stream())
                 .forEach(findings::add);
-        // An allowance that keeps such a warning away is of use.
+        // An allowance that keeps such a finding away is of use.
         uses.add(new Use(ifNew.sites().stream().map(WriteSite::path).collect(Collectors.toSet()), unused(ifNew)));
     }
 

@@ -3,7 +3,9 @@ package dev.fencing.migration.check;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.file.Step.Overtaking;
+import dev.fencing.migration.CreatedTables;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
@@ -53,13 +55,18 @@ public final class MigrationCheck {
     private final FenceChecker checker;
 
     private final String dialect;
+    private final Optional<TableName> leaseTable;
 
     public MigrationCheck(Inputs inputs, FenceChecker checker) {
-        this(inputs, checker, "auto");
+        this(inputs, checker, "auto", Optional.empty());
     }
 
-    /** @param dialect the value of {@code fencing.dialect} */
-    public MigrationCheck(Inputs inputs, FenceChecker checker, String dialect) {
+    /**
+     * @param dialect the value of {@code fencing.dialect}
+     * @param leaseTable the table with which protection starts; empty if no table has {@code requestsMayWrite}
+     */
+    public MigrationCheck(Inputs inputs, FenceChecker checker, String dialect, Optional<TableName> leaseTable) {
+        this.leaseTable = leaseTable;
         this.dialect = dialect.strip().toLowerCase(Locale.ROOT);
         this.inputs = inputs;
         this.checker = checker;
@@ -90,7 +97,7 @@ public final class MigrationCheck {
     public CheckResult sql(CheckResult ofScripts) {
         HistoryResults results = new HistoryResults();
         for (List<Step> history : inputs.histories()) {
-            CheckResult result = check(history);
+            CheckResult result = check(history, leaseTable);
             Stream<SqlSource> texts =
                     history.stream().flatMap(step -> Stream.concat(step.texts().stream(), step.undoing().stream()));
             results.add(
@@ -104,12 +111,27 @@ public final class MigrationCheck {
         for (List<Step> history : inputs.histories()) {
             Map<String, Overtaking> doubts = doubts(history);
             if (!doubts.isEmpty()) {
-                results.addDoubts(
-                        engine().history(history.stream()
-                                .map(step -> new Migration(
-                                        step.name(), step.texts(), List.of(), Migration.Timing.OUT_OF_ORDER))
-                                .toList()),
+                results.addOld(
+                        engine().history(
+                                        history.stream()
+                                                .map(step -> new Migration(
+                                                        step.name(),
+                                                        step.texts(),
+                                                        List.of(),
+                                                        Migration.Timing.OUT_OF_ORDER))
+                                                .toList(),
+                                        leaseTable),
                         finding -> doubted(finding, doubts));
+            }
+        }
+        // An applied migration cannot be edited, so what accepted its writes before the lease table came must stay in
+        // use.
+        for (List<Step> history : inputs.histories()) {
+            if (leaseTable
+                    .filter(lease ->
+                            CreatedTables.in(List.of(history), List.of(lease)).has(lease))
+                    .isPresent()) {
+                results.addOld(check(history, Optional.empty()), MigrationCheck::hidden);
             }
         }
         // The Java analysis reports the DDL in Java migrations itself.
@@ -128,7 +150,7 @@ public final class MigrationCheck {
             if (history.stream().allMatch(step -> step.javaFiles().isEmpty())) {
                 continue;
             }
-            List<Set<TableName>> tables = checker.protectedTables(migrations(history));
+            List<Set<TableName>> tables = engine().protectedTables(migrations(history), leaseTable);
             Map<String, Step> starts = starts(history);
             for (int i = 0; i < history.size(); i++) {
                 for (String path : history.get(i).javaFiles()) {
@@ -154,6 +176,7 @@ public final class MigrationCheck {
                 findings.add(finding);
             } else {
                 doubted(finding, doubts(startsFor.getOrDefault(finding.path(), Map.of())))
+                        .or(() -> leaseTable.isPresent() ? hidden(finding) : Optional.empty())
                         .ifPresent(findings::add);
             }
         }
@@ -173,7 +196,7 @@ public final class MigrationCheck {
     /** Returns the migration that starts each table's protection, if one does. */
     private Map<String, Step> starts(List<Step> history) {
         Map<String, Step> starts = new HashMap<>();
-        engine().timeline(migrations(history))
+        engine().timeline(migrations(history), leaseTable)
                 .starts()
                 .forEach((table, index) -> starts.put(table.name().toString(), history.get(index)));
         return starts;
@@ -205,6 +228,10 @@ public final class MigrationCheck {
                                 why.remedy()));
     }
 
+    private static Optional<Finding> hidden(Finding old) {
+        return old.rule() == Rule.UnusedAllowance ? Optional.empty() : Optional.of(old.ofKind(FaultKind.OLD_WRITE));
+    }
+
     /** Returns why a history is not in the order of a fresh database, if that is so. */
     private static Optional<Overtaking> reordering(List<Step> history) {
         return history.stream()
@@ -223,8 +250,8 @@ public final class MigrationCheck {
     }
 
     /** The epoch column is added only for the configured database, so the folders of the others need not have it. */
-    private CheckResult check(List<Step> history) {
-        CheckResult result = engine().history(migrations(history));
+    private CheckResult check(List<Step> history, Optional<TableName> lease) {
+        CheckResult result = engine().history(migrations(history), lease);
         Set<String> folders = vendorFolders(history);
         boolean ofAnother = !folders.isEmpty()
                 && !folders.contains(dialect)

@@ -1,5 +1,6 @@
 package dev.fencing.migration.run;
 
+import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.Shown;
@@ -21,6 +22,7 @@ import dev.fencing.input.names.RealNames;
 import dev.fencing.migration.Changes;
 import dev.fencing.migration.GuardChanges;
 import dev.fencing.migration.LeaseTable;
+import dev.fencing.migration.LiquibaseTarget;
 import dev.fencing.migration.MigrationTarget;
 import dev.fencing.migration.PlainScriptTarget;
 import dev.fencing.migration.run.MigrationTargets.Candidate;
@@ -228,8 +230,7 @@ public final class MigrationRun {
 
     private void plan(Candidate target, List<Candidate> all, LocalDateTime now) {
         Loaded module = target.in();
-        List<String> dialects =
-                module.dependencies().get().dialects(module.config().dialect());
+        List<String> dialects = dialects(target);
         RealTables real = realTables(target, all);
         List<GuardedTable> tables = all.size() == 1 ? target.in().declared() : target.created();
         for (GuardedTable table : target.in().declared()) {
@@ -307,10 +308,38 @@ public final class MigrationRun {
                     + " script instead of running it.");
         }
         steps.addAll(plan.steps());
+        boolean skipsH2 = !dialects.equals(
+                module.dependencies().get().dialects(module.config().dialect()));
+        if (skipsH2 && changes.stream().anyMatch(each -> !each.lease().table().isEmpty())) {
+            steps.add(
+                    "The tests run no migrations on H2. Set fencing.runtime.create-lease-table=true in their settings.");
+        }
         if (changes.stream().anyMatch(each -> !each.guards().sql().isEmpty()) && hasRunWithoutGuards()) {
             deployment.add(RolloutSteps.firstGuards(module.config().frontEnd()));
         }
         deployment.addAll(RolloutSteps.after(changes, module.config().frontEnd()));
+    }
+
+    /** Returns the databases on which a target's migrations run. */
+    private List<String> dialects(Candidate target) {
+        Loaded module = target.in();
+        List<String> all = module.dependencies().get().dialects(module.config().dialect());
+        List<String> others = all.stream().filter(each -> !each.equals("h2")).toList();
+        boolean hasOwnMigrations = target.target().histories().stream()
+                .flatMap(List::stream)
+                .anyMatch(step -> step.databases().equals(Optional.of("h2")));
+        if (others.isEmpty()
+                || others.equals(all)
+                || hasOwnMigrations
+                || target.target() instanceof PlainScriptTarget) {
+            return all;
+        }
+        String tool = target.target() instanceof LiquibaseTarget ? "liquibase" : "flyway";
+        List<CheckConfig> configs = modules.stream()
+                .filter(module::hasDatabaseOf)
+                .map(Loaded::config)
+                .toList();
+        return MigrationsOnH2.areSwitchedOff(tool, configs) ? others : all;
     }
 
     /** The runtime creates no counter, no epoch column and no lease table of another name. */
@@ -333,11 +362,7 @@ public final class MigrationRun {
 
     private void planRemoval(Candidate target, LocalDateTime now) {
         Loaded module = target.in();
-        List<Changes> changes = module
-                .dependencies()
-                .get()
-                .dialects(module.config().dialect())
-                .stream()
+        List<Changes> changes = dialects(target).stream()
                 .map(dialect -> Changes.removal(dialect, removals.gone(target), target.applied(dialect)))
                 .toList();
         MigrationTarget.Plan plan = describe(target, changes, now);

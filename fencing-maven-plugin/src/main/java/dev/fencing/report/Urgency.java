@@ -1,0 +1,38 @@
+package dev.fencing.report;
+
+import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.CodeSummary;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The order in which the console shows findings, so that a long history does not hide the errors in jobs. */
+enum Urgency {
+    JOB,
+    /** Any other error, such as a wrong declaration, or a statement whose callers were not followed. */
+    OTHER,
+    UNUSED_CODE,
+    SQL_FILE,
+    WARNING;
+
+    static Urgency of(ReportedFinding reported, Coverage coverage) {
+        if (reported.severity() != Severity.ERROR) {
+            return WARNING;
+        }
+        List<CallPaths.Entry> entries =
+                reported.finding().paths().map(CallPaths::entries).orElse(List.of());
+        List<CallPaths.Entry> jobs =
+                reported.finding().code().flatMap(CodeSummary::jobs).orElse(List.of());
+        if (Stream.concat(entries.stream(), jobs.stream())
+                .anyMatch(each -> each.origin() == CallPaths.Origin.JOB && !each.uncalled())) {
+            return JOB;
+        } else if (!entries.isEmpty() && entries.stream().allMatch(CallPaths.Entry::uncalled)) {
+            return UNUSED_CODE;
+        }
+        // A missing column is a step of the set-up, which no baseline should accept.
+        boolean isHistory =
+                coverage.sqlFiles().contains(reported.finding().path()) && reported.rule() != Rule.EpochColumnMissing;
+        return isHistory ? SQL_FILE : OTHER;
+    }
+}
