@@ -231,7 +231,7 @@ public record SurveyedJobTable(
     /** Returns the annotation to paste. */
     public String declaration() {
         return Stream.of(
-                        setting("value", List.of(name())),
+                        setting("value", List.of(table.name().toString())),
                         setting("keyColumns", table.declaredKey()),
                         setting(table.hasTicket() ? "ticketColumn" : "epochColumn", List.of(table.epochColumn())),
                         setting("statusColumn", List.of(table.statusColumn())),

@@ -11,15 +11,18 @@ import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.VersionedEntities;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.SurveyedJob.Form;
@@ -188,19 +191,36 @@ final class WriteForms {
                 || (isKeyGenerated(entity) && !NewRows.areGivenOldKey(orm, member, save, entity));
     }
 
-    /** A callback may also generate the key, just before the insert. */
+    /**
+     * Hibernate's own generators need no {@code @GeneratedValue}, and a callback may set the key just before the
+     * insert.
+     */
     private boolean isKeyGenerated(Entity entity) {
         List<KnownField> keys = orm.entities().keyFields(entity);
-        return orm.entities().hasGeneratedKey(entity)
+        return orm.entities().isInsertedWhenNew(entity)
+                || keys.stream().anyMatch(this::hasGenerator)
                 || graph.applicationTypes(entity.className())
                         .flatMap(Known::methods)
                         .filter(each -> Trees.hasAnnotation(each.method().annotations(), "PrePersist"))
-                        .map(graph::body)
-                        .anyMatch(body -> body.syntax().expressions().stream()
-                                .anyMatch(each -> each instanceof Expression.Assignment assignment
-                                        && body.field(assignment.target())
-                                                .filter(keys::contains)
-                                                .isPresent()));
+                        .anyMatch(callback -> assigns(graph.body(callback), keys));
+    }
+
+    /** {@code @UuidGenerator} is known by its name, because its own annotations are unknown without a class path. */
+    private boolean hasGenerator(KnownField key) {
+        ProgramIndex module = graph.module();
+        List<Annotation> annotations = Attribute.of(module, key).annotations();
+        return Trees.hasAnnotation(annotations, "UuidGenerator")
+                || annotations.stream()
+                        .flatMap(each -> module.signature(module.qualified(each.type(), key.in())).stream())
+                        .anyMatch(type -> Trees.hasAnnotation(type.type().annotations(), "IdGeneratorType"));
+    }
+
+    private static boolean assigns(TypedBody body, List<KnownField> fields) {
+        return body.syntax().expressions().stream()
+                .anyMatch(each -> each instanceof Expression.Assignment assignment
+                        && body.field(assignment.target())
+                                .filter(fields::contains)
+                                .isPresent());
     }
 
     /** If no code is seen to assign the key, it may get any value. */

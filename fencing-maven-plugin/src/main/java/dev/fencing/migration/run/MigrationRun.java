@@ -312,7 +312,8 @@ public final class MigrationRun {
                 module.dependencies().get().dialects(module.config().dialect()));
         if (skipsH2 && changes.stream().anyMatch(each -> !each.lease().table().isEmpty())) {
             steps.add(
-                    "The tests run no migrations on H2. Set fencing.runtime.create-lease-table=true in their settings.");
+                    "The tests run no migrations on H2. For their lease table, put fencing.test.allow-fixtures=true in"
+                            + " src/test/resources/config/application.properties.");
         }
         if (changes.stream().anyMatch(each -> !each.guards().sql().isEmpty()) && hasRunWithoutGuards()) {
             deployment.add(RolloutSteps.firstGuards(module.config().frontEnd()));

@@ -192,7 +192,9 @@ final class WrittenRows {
                     .map(id -> new Rows(table.name(), Map.of("id", id), false))
                     .orElse(UNKNOWN);
         }
-        boolean isNew = source instanceof Expression.New && orm.entities().hasGeneratedKey(mapped);
+        boolean isNew = source instanceof Expression.New
+                && orm.entities().attributes(mapped).stream()
+                        .anyMatch(each -> each.annotation("GeneratedValue").isPresent());
         return new Rows(table.name(), Map.of(), isNew);
     }
 

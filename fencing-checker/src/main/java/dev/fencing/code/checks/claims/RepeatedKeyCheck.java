@@ -296,7 +296,9 @@ public final class RepeatedKeyCheck {
                 && columns.containsAll(table.declaredKey())
                 && !table.declaredKey().containsAll(columns);
         // A generated column may be unique by itself.
-        if (keyIsPartOfId && parts.stream().noneMatch(each -> each.isGeneratedKey(module))) {
+        if (keyIsPartOfId
+                && parts.stream()
+                        .noneMatch(each -> each.annotation("GeneratedValue").isPresent())) {
             Known in = entity.in();
             findings.add(
                     findings.allowances(in.type().annotations(), in),

@@ -98,20 +98,6 @@ public record Attribute(
                                 && !has("updatable", "false"));
     }
 
-    /** Hibernate's own generators, such as {@code @UuidGenerator}, need no {@code @GeneratedValue}. */
-    public boolean isGeneratedKey(ProgramIndex module) {
-        // Without a class path, the annotations of an annotation are unknown.
-        return annotation("GeneratedValue").isPresent()
-                || annotation("UuidGenerator").isPresent()
-                || annotations.stream()
-                        .flatMap(each ->
-                                module
-                                        .signature(owner)
-                                        .flatMap(in -> module.signature(module.qualified(each.type(), in)))
-                                        .stream())
-                        .anyMatch(type -> Trees.hasAnnotation(type.type().annotations(), "IdGeneratorType"));
-    }
-
     public boolean isOrdered() {
         return annotation("OrderColumn").isPresent();
     }

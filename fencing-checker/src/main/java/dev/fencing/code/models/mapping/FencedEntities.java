@@ -376,12 +376,9 @@ public final class FencedEntities {
 
     /** Whether Spring Data inserts a new object, rather than merging it into the row with its id. */
     public boolean isInsertedWhenNew(Entity entity) {
-        return nullVersion(entity).isPresent() || hasGeneratedKey(entity);
-    }
-
-    /** Whether the database or a generator gives a new object its key. */
-    public boolean hasGeneratedKey(Entity entity) {
-        return attributes(entity).stream().anyMatch(each -> each.isGeneratedKey(module));
+        return nullVersion(entity).isPresent()
+                || attributes(entity).stream()
+                        .anyMatch(each -> each.annotation("GeneratedValue").isPresent());
     }
 
     /** Returns the version by which Spring Data tells a new object, if that starts as {@code null}. */
