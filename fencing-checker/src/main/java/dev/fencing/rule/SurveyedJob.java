@@ -11,7 +11,6 @@ import java.util.Set;
  * @param distant the other tables that it may write, to which only long paths lead
  * @param effects its calls that no fence covers, such as {@code JavaMailSender.send}
  * @param starts the other jobs that it calls, whose writes are listed with those
- * @param elsewhere the methods whose writes it hands to another thread
  * @param unclear the methods that it reaches, and whose SQL, table or callee is unknown
  */
 public record SurveyedJob(
@@ -24,7 +23,7 @@ public record SurveyedJob(
         List<String> distant,
         List<String> effects,
         List<String> starts,
-        List<String> elsewhere,
+
         List<String> unclear) {
 
     /** What keeps two runs of the job apart today. */
@@ -97,8 +96,9 @@ public record SurveyedJob(
     /**
      * A table that the job writes.
      *
-     * @param names the table as the writes name it, with any schema
+     * @param names the table as its riskiest writes name it, with any schema
      * @param calls a shortest path to a write of the riskiest form
+     * @param elsewhere the methods in which it writes the table on another thread
      * @param guards those that at least one of the writes has
      * @param isVersioned whether its entity has a version, which a statement of the application may ignore
      */
@@ -107,6 +107,7 @@ public record SurveyedJob(
             Set<TableName> names,
             List<String> calls,
             Form form,
+            List<String> elsewhere,
             Set<Guard> guards,
             boolean isVersioned) {}
 }

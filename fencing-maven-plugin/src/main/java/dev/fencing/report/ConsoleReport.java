@@ -168,7 +168,7 @@ public final class ConsoleReport {
             parts.add(Counted.of(unused, "error") + " in code that nothing is seen to call");
         }
         if (inFiles > 0) {
-            parts.add(Counted.of(inFiles, "error") + " in SQL files");
+            parts.add(Counted.of(inFiles, "error") + " in migrations or SQL files");
         }
         boolean hasOthers = byUrgency.containsKey(Urgency.JOB) || byUrgency.containsKey(Urgency.OTHER);
         return parts.isEmpty()

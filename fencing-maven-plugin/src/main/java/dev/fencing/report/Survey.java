@@ -164,9 +164,14 @@ public record Survey(
 
         /** The worker of a job table is fenced by its claim, on whichever thread it runs. */
         private String ofThreads() {
-            return job.elsewhere().isEmpty() || claimed.isPresent()
+            List<String> elsewhere = uses.stream()
+                    .filter(this::needsFence)
+                    .flatMap(use -> use.written().elsewhere().stream())
+                    .distinct()
+                    .toList();
+            return elsewhere.isEmpty() || claimed.isPresent()
                     ? ""
-                    : " The writes in " + Counted.list(job.elsewhere(), LISTED)
+                    : " The writes in " + Counted.list(elsewhere, LISTED)
                             + " can run on another thread, where a lease on " + job.name()
                             + " fences nothing. The check says how to fence them.";
         }

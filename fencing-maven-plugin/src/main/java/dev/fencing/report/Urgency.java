@@ -27,12 +27,10 @@ enum Urgency {
         if (Stream.concat(entries.stream(), jobs.stream())
                 .anyMatch(each -> each.origin() == CallPaths.Origin.JOB && !each.uncalled())) {
             return JOB;
-        } else if (!entries.isEmpty() && entries.stream().allMatch(CallPaths.Entry::uncalled)) {
-            return UNUSED_CODE;
+        } else if (coverage.sqlFiles().contains(reported.finding().path())) {
+            // A missing column is a step of the set-up, which no baseline should accept.
+            return reported.rule() == Rule.EpochColumnMissing ? OTHER : SQL_FILE;
         }
-        // A missing column is a step of the set-up, which no baseline should accept.
-        boolean isHistory =
-                coverage.sqlFiles().contains(reported.finding().path()) && reported.rule() != Rule.EpochColumnMissing;
-        return isHistory ? SQL_FILE : OTHER;
+        return !entries.isEmpty() && entries.stream().allMatch(CallPaths.Entry::uncalled) ? UNUSED_CODE : OTHER;
     }
 }

@@ -47,7 +47,7 @@ class ConsoleOrderTest extends MigratedProject {
                         "Admin.java:5",
                         "V2__fill.sql:1",
                         "[UnusedAllowance]",
-                        "1 error in code that nothing is seen to call, and 1 error in SQL files",
+                        "1 error in code that nothing is seen to call, and 1 error in migrations or SQL files",
                         "fix the other errors first",
                         "mvn fencing:baseline.");
         assertThat(HtmlReport.of(report, "shop")).containsSubsequence("id=\"findings\"", "id=\"tables\"");

@@ -127,6 +127,40 @@ class LeaseHistoryTest extends MigratedProject {
         assertThat(CheckRun.of(project()).errors()).isOne();
     }
 
+    @Test
+    void aChangeSetOfYourOwnForTheLeaseTableMakesNothingOld() throws IOException {
+        resource("db/migration/V2__fill.sql", "");
+        resource("db/changelog/db.changelog-master.yaml", "databaseChangeLog:\n- includeAll: {path: db/changes}\n");
+        resource(
+                "db/changes/1-account.sql",
+                "--liquibase formatted sql\n--changeset ann:1\n" + WRITE + "--changeset ann:2\n" + LEASES);
+
+        assertThat(files()).containsExactly("1-account.sql");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    mysql      | CREATE EVENT reset ON SCHEDULE EVERY 1 DAY DO UPDATE account SET balance = 0;
+    postgresql | SELECT cron.schedule('0 3 * * *', 'UPDATE account SET balance = 0');
+    """)
+    void whatAnOldMigrationSchedulesIsStillJudged(String database, String sql) throws IOException {
+        dialect = database;
+        resource("db/migration/V3__nightly.sql", sql);
+        resource("db/migration/V4__leases.sql", LEASES);
+
+        assertThat(files()).containsExactly("V3__nightly.sql");
+    }
+
+    @Test
+    void anExpiredAllowanceCountsOnlyInALaterMigration() throws IOException {
+        String expired = "-- fencing:allow account until 2020-01-01 because no job runs yet\n" + WRITE;
+        resource("db/migration/V2__fill.sql", expired);
+        resource("db/migration/V3__leases.sql", LEASES);
+        resource("db/migration/V4__later.sql", expired);
+
+        assertThat(findings(project())).singleElement().asString().contains("V4__later.sql", "InvalidAllowance");
+    }
+
     private void baseline() {
         BaselineRun.write(List.of(ModuleConfig.alone(project())), line -> {});
     }

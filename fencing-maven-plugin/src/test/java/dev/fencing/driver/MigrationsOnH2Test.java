@@ -52,6 +52,22 @@ class MigrationsOnH2Test extends MigratedProject {
                 .containsExactly("db/fencing/postgresql/V2__fencing.sql", "db/fencing/h2/V2__fencing.sql");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "main/resources/application-test.properties, " + OFF + ", " + ON_H2 + ", 1",
+        "main/resources/application.properties, " + OFF + ", " + ON_H2 + ", 1",
+        "main/resources/application.yml, 'a: b\n---\nspring: {config.activate.on-profile: test, flyway.enabled: false}', '', 1",
+        "test/resources/application.properties, " + OFF + ", spring.flyway.enabled=true, 2"
+    })
+    void theTestProfileIsCombinedWithTheOtherSettings(String file, String settings, String profile, int files)
+            throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+        write("src/" + file, settings);
+        write("src/test/resources/config/application-test.properties", profile);
+
+        assertThat(migrate("postgresql", "h2").written()).hasSize(files);
+    }
+
     @Test
     void testsWithoutLiquibaseGetNoChangeSets() throws IOException {
         resource("db/changelog/db.changelog-master.yaml", "databaseChangeLog:\n- includeAll: {path: db/changes}\n");

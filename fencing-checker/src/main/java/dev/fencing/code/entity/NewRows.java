@@ -54,8 +54,8 @@ public final class NewRows {
 
     private boolean isCreated;
 
-    /** Whether a library copies the key of another object into it. */
-    private boolean hasCopiedKey;
+    /** The calls that make or fill the object without any source, such as those of a generated mapper. */
+    private final List<Mention> generated = new ArrayList<>();
 
     private NewRows(OrmAnalysis orm, Entity entity, List<KnownField> keyFields) {
         this.orm = orm;
@@ -70,14 +70,13 @@ public final class NewRows {
                 .orElse(false);
     }
 
-    /** Whether the code is seen to give the saved object a key that a row may have already. */
+    /**
+     * Whether the code is seen to give the saved object a key that a row may have already. This is no proof of the
+     * opposite, and serves only the survey.
+     */
     public static boolean areGivenOldKey(OrmAnalysis orm, Member member, Expression.Call save, Entity entity) {
         NewRows rows = new NewRows(orm, entity, orm.entities().keyFields(entity));
-        return Budget.separately(() -> {
-                    rows.trace(member, save);
-                    return rows.hasCopiedKey || !rows.hasOnlyNewKeys();
-                })
-                .orElse(true);
+        return Budget.separately(() -> rows.getsOldKey(member, save)).orElse(true);
     }
 
     /** Returns the values that the code gives one field of the object that a call saves. */
@@ -135,6 +134,15 @@ public final class NewRows {
         keyFields.forEach(field ->
                 field.field().initializer().ifPresent(value -> keys.add(new Mention(Member.of(field), value))));
         return hasOnlyNewKeys();
+    }
+
+    private boolean getsOldKey(Member member, Expression.Call save) {
+        trace(member, save);
+        // The method may set the key through another name for the object, such as a lambda's parameter.
+        TypedBody body = graph.body(member);
+        body.syntax().expressions().forEach(each -> keys.addAll(keysAt(body, each, new HashSet<>())));
+        CopiedKeys copied = new CopiedKeys(graph, keyFields);
+        return !hasOnlyNewKeys() || generated.stream().anyMatch(copied::isCopiedBy);
     }
 
     private boolean hasOnlyNewKeys() {
@@ -215,29 +223,15 @@ public final class NewRows {
                 if (body.type(use).isContainer() && Containers.mutates(call.name())) {
                     follow(body.member(), call.arguments());
                 }
-                hasCopiedKey |= copiesKey(body, call, use);
+                ManagedEntities.copiesInto(body.owner(call), call.name())
+                        .filter(into -> into < call.arguments().size()
+                                && call.arguments().get(into).span().equals(use.span()))
+                        .ifPresent(any -> generated.add(new Mention(body.member(), call)));
                 isTraced &= ManagedEntities.copiesInto(body.owner(call), call.name())
                                 .isEmpty()
                         && !(body.type(use).isContainer() && orm.types().mayFill(body, call, use));
             }
         }
-    }
-
-    /**
-     * Whether a call such as {@code copyProperties(stored, fresh)} copies a key. A further argument may leave it out.
-     */
-    private boolean copiesKey(TypedBody body, Expression.Call call, Expression target) {
-        List<Expression> arguments = call.arguments();
-        return ManagedEntities.copiesInto(body.owner(call), call.name())
-                .filter(into ->
-                        arguments.size() == 2 && arguments.get(into).span().equals(target.span()))
-                .map(into -> body.type(arguments.get(1 - into)).name())
-                .filter(source -> keyFields.stream()
-                        .anyMatch(key -> graph.module().withSupertypes(source).stream()
-                                .anyMatch(type -> graph.module()
-                                        .field(type, key.field().name())
-                                        .isPresent())))
-                .isPresent();
     }
 
     private void result(TypedBody body, Expression.Call call) {
@@ -266,6 +260,7 @@ public final class NewRows {
     /** A generated builder names its methods after the fields, or after the parameters of the code that it calls. */
     private void built(TypedBody body, Expression.Call last) {
         List<Expression.Call> steps = Trees.chain(last);
+        generated.add(new Mention(body.member(), last));
         isCreated = true;
         isTraced &= last.name().equals("build")
                 && steps.stream().anyMatch(step -> step.name().equals("builder"));

@@ -6,6 +6,8 @@ import dev.fencing.code.checks.jobs.EffectCalls;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.BatchParts;
 import dev.fencing.code.execution.JobCode;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.PathStep;
@@ -22,6 +24,7 @@ import dev.fencing.rule.SurveyedJob.Guard;
 import dev.fencing.rule.SurveyedJob.Written;
 import dev.fencing.rule.survey.DeclaredSteps;
 import dev.fencing.rule.survey.JobTableSearch;
+import dev.fencing.table.TableName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -178,11 +182,6 @@ public final class JobSurvey {
                         .toList(),
                 effects,
                 names(run.jobs()),
-                names(tables.values().stream()
-                        .flatMap(List::stream)
-                        .filter(Trail::leavesThread)
-                        .map(each -> each.step().member())
-                        .toList()),
                 names(unclear));
     }
 
@@ -192,10 +191,14 @@ public final class JobSurvey {
         boolean hasLoaded = stored.hasLoaded(first.table(), visited);
         TreeMap<Form, Trail> byForm = new TreeMap<>();
         Set<Guard> guards = EnumSet.noneOf(Guard.class);
+        Set<TableName> risky = new HashSet<>();
         for (Trail write : writes) {
             Form form = forms.of(
                     write.step(), write.reads().source(), hasLoaded && !stored.isOfNewParent(write.step(), visited));
             guards.addAll(write.reads().locks());
+            if (form.isRisky() || form == Form.DELETES_BY_KEY) {
+                risky.addAll(forms.namesOf(write.step()));
+            }
             if (form == Form.CONDITIONAL || form == Form.VERSIONED) {
                 guards.add(form == Form.VERSIONED ? Guard.VERSION : Guard.CONDITION);
             }
@@ -206,11 +209,13 @@ public final class JobSurvey {
         }
         return new Written(
                 first.table(),
-                writes.stream()
-                        .flatMap(each -> forms.namesOf(each.step()).stream())
-                        .collect(Collectors.toSet()),
+                risky.isEmpty() ? Set.copyOf(forms.namesOf(first)) : risky,
                 names(byForm.firstEntry().getValue().calls()),
                 byForm.firstKey(),
+                names(writes.stream()
+                        .filter(Trail::leavesThread)
+                        .map(each -> each.step().member())
+                        .toList()),
                 guards,
                 forms.isVersioned(first.reach().table().name()));
     }
@@ -305,11 +310,19 @@ public final class JobSurvey {
                             step.reach().open().isEmpty(),
                             stored.flushes(List.copyOf(calls)),
                             reads.at(step, EarlierReads.State.NONE, true),
-                            paths.start(step).equals(Optional.of(Start.ESCAPED))));
+                            paths.start(step).equals(Optional.of(Start.ESCAPED)) || leavesThread(List.copyOf(calls))));
                 }
             }
         }
         return found;
+    }
+
+    /** A task that is a bean begins paths of its own, so only the call that hands it over shows the other thread. */
+    private boolean leavesThread(List<Member> calls) {
+        return IntStream.range(1, calls.size())
+                .anyMatch(i -> Links.of(graph).from(calls.get(i - 1)).stream()
+                        .anyMatch(link -> link.callee().equals(calls.get(i))
+                                && link.places().contains(Placements.Placement.ELSEWHERE)));
     }
 
     /** An object that may be of several entities names no table. */

@@ -77,7 +77,7 @@ final class WriteForms {
                 .filter(table::matches)
                 .toList();
         List<TableName> mapped = entitiesOf(table).stream()
-                .flatMap(entity -> entity.rows().stream())
+                .flatMap(entity -> entity.rows().stream().map(row -> inSchemaOf(entity, row)))
                 .filter(table::matches)
                 .toList();
         // JPQL names an entity, which may have the name of its table.
@@ -85,6 +85,16 @@ final class WriteForms {
             return inSql.isEmpty() ? List.of(table) : inSql;
         }
         return mapped;
+    }
+
+    /** A table with a default name has no schema in the check's model, even if {@code @Table} gives it one. */
+    private TableName inSchemaOf(Entity entity, TableName row) {
+        return entity.in().type().annotations().stream()
+                .filter(each -> each.is("Table") && row.schema().isEmpty())
+                .flatMap(each -> graph.module().strings(each, "schema", entity.in()).stream())
+                .flatMap(schema -> TableName.parse(schema + "." + row.name()).stream())
+                .findFirst()
+                .orElse(row);
     }
 
     private Stream<ParsedSql> sqlOf(PathStep write) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Records at which point in the migrations each declared table becomes protected. Only writes after that point must be
@@ -32,6 +33,10 @@ import java.util.function.Predicate;
 public final class ProtectionTimeline {
 
     private static final int FROM_THE_START = -1;
+
+    /** Matches a statement that hands SQL to the database's scheduler, which runs it long after the migration. */
+    private static final Pattern SCHEDULING = Pattern.compile(
+            "(?i)\\b(?:ON\\s++SCHEDULE\\b|ALTER\\s++EVENT\\b|(?:cron|dbms_job|dbms_scheduler)\\.\\w++\\s*+\\(|sp_\\w+_jobstep\\b)");
 
     private final DeclaredTables tables;
     private final TableResolver resolver;
@@ -50,6 +55,9 @@ public final class ProtectionTimeline {
 
     /** The tables whose protection starts with their guards or the lease table, and so already in that migration. */
     private final Set<DeclaredTable> postponed = new HashSet<>();
+
+    /** The tables that wait for the lease table. No guards refuse what their old migrations have scheduled. */
+    private final Set<DeclaredTable> unguarded = new HashSet<>();
 
     private final List<Migration.Timing> timings = new ArrayList<>();
     private final Map<DeclaredTable, Creation> created = new LinkedHashMap<>();
@@ -115,6 +123,10 @@ public final class ProtectionTimeline {
 
     /** Whether the table is protected when this statement runs. */
     public boolean isProtected(DeclaredTable table, ParsedScript.Step step) {
+        if (unguarded.contains(table)
+                && SCHEDULING.matcher(step.statement().tokens().asWritten()).find()) {
+            return true;
+        }
         return isProtectedDuring(table, step.script().migration())
                 && step.index() <= endedAt.getOrDefault(table, Integer.MAX_VALUE);
     }
@@ -156,6 +168,11 @@ public final class ProtectionTimeline {
         return Collections.unmodifiableMap(startedIn);
     }
 
+    /** Whether a migration creates the lease table, and so may start a table's protection. */
+    public boolean waitsForLeaseTable() {
+        return !unguarded.isEmpty();
+    }
+
     /** Whether the table is protected after the last statement, when stored routines and triggers run. */
     public boolean isProtectedAtEnd(DeclaredTable table) {
         return isProtectedAfter(table, Integer.MAX_VALUE) && !endedAt.containsKey(table);
@@ -193,8 +210,11 @@ public final class ProtectionTimeline {
         Optional<ParsedScript> creating =
                 scripts.stream().filter(script -> creates(script, leaseTable)).findFirst();
         for (DeclaredTable table : tables.all()) {
-            if (table instanceof DeclaredTable.Fenced fenced && fenced.table().requestsMayWrite()) {
-                creating.ifPresent(script -> postpone(table, script.migration()));
+            if (creating.isPresent()
+                    && table instanceof DeclaredTable.Fenced fenced
+                    && fenced.table().requestsMayWrite()) {
+                postpone(table, creating.get().migration());
+                unguarded.add(table);
             }
         }
     }

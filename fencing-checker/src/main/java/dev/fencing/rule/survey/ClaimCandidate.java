@@ -2,6 +2,7 @@ package dev.fencing.rule.survey;
 
 import dev.fencing.table.ClaimTable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -133,44 +134,47 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
                 && table.changes().stream()
                         .anyMatch(each -> each.value(status).constants().equals(held)
                                 && table.order().isOnlyOfRequests(each));
-        return hasLease() && !setsDueDate && !removesFinishedRows() && !replacesRow();
+        return hasLease() && !setsDueDate && !isRetention();
     }
 
-    /**
-     * A reaper looks only for rows that are in progress. Retention also takes those that have reached their last
-     * status.
-     */
-    private boolean removesFinishedRows() {
-        return hasStatus()
-                && takeovers().stream()
-                        .flatMap(each -> each.accepted(status).stream())
-                        .anyMatch(each -> !held.contains(each) && isLastStatus(each));
-    }
-
-    /**
-     * Whether an end stores a status, after which its worker does nothing more, and from which no reaper returns a row.
-     */
-    private boolean isLastStatus(String value) {
-        List<SurveyedStatement> ends = ends().toList();
-        List<SurveyedStatement> storing = ends.stream()
-                .filter(each -> each.value(status).constants().contains(value))
+    /** Whether old rows are only removed or archived, after some code has marked them as outdated. */
+    private boolean isRetention() {
+        if (!hasStatus() || !claim.changesRow() || claim.testsAge(lease)) {
+            return false;
+        }
+        List<String> waiting = table.withChoosing(claim)
+                .flatMap(each -> each.accepted(status).stream())
                 .toList();
-        return !storing.isEmpty()
-                && !claim.testsAge(lease)
-                && ends.stream()
-                        .noneMatch(next -> !storing.contains(next)
-                                && table.order().followsWithoutFailure(next, storing, List.of(claim)));
-    }
-
-    /** Code that marks a row and inserts its successor goes on with the new row, so nobody works on the marked one. */
-    private boolean replacesRow() {
-        List<SurveyedStatement> between = new ArrayList<>(takeovers());
+        List<SurveyedStatement> takeovers = takeovers();
+        // Only a reaper lets a row be claimed again.
+        if (table.changes().stream()
+                .anyMatch(write ->
+                        storesAny(write, waiting) && table.withChoosing(write).anyMatch(takeovers::contains))) {
+            return false;
+        }
+        // What follows an insert is about the new row, and returning a row to where it was finishes no work.
+        List<SurveyedStatement> between = new ArrayList<>(takeovers);
         table.all().stream()
                 .filter(each -> each.kind() == SurveyedStatement.Kind.INSERT)
                 .forEach(between::add);
-        return claim.changesRow()
-                && isEnded()
-                && ends().noneMatch(each -> table.order().followsWithoutFailure(each, List.of(claim), between));
+        List<SurveyedStatement> work = ends().filter(each -> !storesAny(each, waiting) && follows(each, claim, between))
+                .toList();
+        // A reaper looks only for rows that are in progress, and not for those in their last status.
+        List<SurveyedStatement> last = work.stream()
+                .filter(each ->
+                        work.stream().noneMatch(next -> !next.equals(each) && follows(next, each, List.of(claim))))
+                .toList();
+        return work.isEmpty()
+                || takeovers.stream()
+                        .allMatch(takeover -> last.stream().anyMatch(end -> storesAny(end, takeover.accepted(status))));
+    }
+
+    private boolean storesAny(SurveyedStatement write, List<String> statuses) {
+        return !Collections.disjoint(write.value(status).constants(), statuses);
+    }
+
+    private boolean follows(SurveyedStatement later, SurveyedStatement earlier, List<SurveyedStatement> between) {
+        return table.order().followsWithoutFailure(later, List.of(earlier), between);
     }
 
     /** Counts the signs of a claim. A retry also stores a status and a time that another statement waits for. */

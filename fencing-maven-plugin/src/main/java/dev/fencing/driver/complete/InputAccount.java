@@ -124,13 +124,19 @@ final class InputAccount {
                 List.of(),
                 notes,
                 statuses,
-                Stream.of(Step.textsOf(inputs.histories()), inputs.scripts().stream(), inputs.undoing().stream())
-                        .flatMap(each -> each)
-                        .map(SqlSource::path)
-                        .collect(Collectors.toSet()),
+                sqlFiles(),
                 overrides,
                 guards,
                 lacksClassPath);
+    }
+
+    private Set<String> sqlFiles() {
+        Stream<SqlSource> texts = Stream.of(
+                        Step.textsOf(inputs.histories()), inputs.scripts().stream(), inputs.undoing().stream())
+                .flatMap(each -> each);
+        Stream<String> inJava =
+                inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.javaFiles().stream());
+        return Stream.concat(texts.map(SqlSource::path), inJava).collect(Collectors.toSet());
     }
 
     /** Returns the analysed files, each with the ways in which its SQL was read. */

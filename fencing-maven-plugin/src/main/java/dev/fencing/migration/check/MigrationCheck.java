@@ -3,7 +3,6 @@ package dev.fencing.migration.check;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.file.Step.Overtaking;
-import dev.fencing.migration.CreatedTables;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.FenceChecker;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,6 +56,7 @@ public final class MigrationCheck {
 
     private final String dialect;
     private final Optional<TableName> leaseTable;
+    private final IdentityHashMap<List<Step>, Optional<TableName>> leaseTables = new IdentityHashMap<>();
 
     public MigrationCheck(Inputs inputs, FenceChecker checker) {
         this(inputs, checker, "auto", Optional.empty());
@@ -97,7 +98,7 @@ public final class MigrationCheck {
     public CheckResult sql(CheckResult ofScripts) {
         HistoryResults results = new HistoryResults();
         for (List<Step> history : inputs.histories()) {
-            CheckResult result = check(history, leaseTable);
+            CheckResult result = check(history, leaseTableOf(history));
             Stream<SqlSource> texts =
                     history.stream().flatMap(step -> Stream.concat(step.texts().stream(), step.undoing().stream()));
             results.add(
@@ -120,23 +121,20 @@ public final class MigrationCheck {
                                                         List.of(),
                                                         Migration.Timing.OUT_OF_ORDER))
                                                 .toList(),
-                                        leaseTable),
+                                        leaseTableOf(history)),
                         finding -> doubted(finding, doubts));
             }
         }
         // An applied migration cannot be edited, so what accepted its writes before the lease table came must stay in
         // use.
         for (List<Step> history : inputs.histories()) {
-            if (leaseTable
-                    .filter(lease ->
-                            CreatedTables.in(List.of(history), List.of(lease)).has(lease))
-                    .isPresent()) {
+            if (leaseTableOf(history).isPresent()) {
                 results.addOld(check(history, Optional.empty()), MigrationCheck::hidden);
             }
         }
         // The Java analysis reports the DDL in Java migrations itself.
         return Results.filter(
-                results.merged(),
+                withoutOldAllowances(results.merged()),
                 finding -> !finding.path().endsWith(".java") || finding.rule() == Rule.EpochColumnMissing);
     }
 
@@ -150,7 +148,7 @@ public final class MigrationCheck {
             if (history.stream().allMatch(step -> step.javaFiles().isEmpty())) {
                 continue;
             }
-            List<Set<TableName>> tables = engine().protectedTables(migrations(history), leaseTable);
+            List<Set<TableName>> tables = engine().protectedTables(migrations(history), leaseTableOf(history));
             Map<String, Step> starts = starts(history);
             for (int i = 0; i < history.size(); i++) {
                 for (String path : history.get(i).javaFiles()) {
@@ -190,13 +188,13 @@ public final class MigrationCheck {
                         .ifPresent(start -> sites.add(site.old(start.name())));
             }
         }
-        return new CheckResult(findings, sites);
+        return withoutOldAllowances(new CheckResult(findings, sites));
     }
 
     /** Returns the migration that starts each table's protection, if one does. */
     private Map<String, Step> starts(List<Step> history) {
         Map<String, Step> starts = new HashMap<>();
-        engine().timeline(migrations(history), leaseTable)
+        engine().timeline(migrations(history), leaseTableOf(history))
                 .starts()
                 .forEach((table, index) -> starts.put(table.name().toString(), history.get(index)));
         return starts;
@@ -214,6 +212,23 @@ public final class MigrationCheck {
         return doubts;
     }
 
+    /** Returns the lease table, if the history creates it in a migration whose predecessors are known to run first. */
+    private Optional<TableName> leaseTableOf(List<Step> history) {
+        return leaseTables.computeIfAbsent(history, key -> {
+            List<Step> ordered = history.stream()
+                    .filter(MigrationCheck::hasKnownPredecessors)
+                    .toList();
+            return leaseTable.filter(
+                    name -> engine().timeline(migrations(ordered), leaseTable).waitsForLeaseTable());
+        });
+    }
+
+    /** Liquibase runs a new changeSet wherever it stands, and only a generated changelog lists the old ones. */
+    private static boolean hasKnownPredecessors(Step step) {
+        return step.overtaking().map(Overtaking::known).orElse(true)
+                && (!step.isChangeSet() || step.name().contains("::fencing:"));
+    }
+
     /** Returns the warning for an old write that would be this error if it were new. */
     private static Optional<Finding> doubted(Finding finding, Map<String, Overtaking> doubts) {
         return finding.table()
@@ -226,6 +241,23 @@ public final class MigrationCheck {
                                         + finding.table().map(" to "::concat).orElse("") + " may not be old. "
                                         + why.reason(),
                                 why.remedy()));
+    }
+
+    /** An allowance that has expired, in a file whose writes are all old, can neither be renewed nor do any harm. */
+    private CheckResult withoutOldAllowances(CheckResult result) {
+        if (leaseTable.isEmpty()) {
+            return result;
+        }
+        Map<String, Boolean> isOld = new HashMap<>();
+        result.sites()
+                .forEach(site -> isOld.merge(site.path(), site.status() == WriteSite.Status.OLD, Boolean::logicalAnd));
+        return new CheckResult(
+                result.findings().stream()
+                        .map(each -> each.rule() == Rule.InvalidAllowance && isOld.getOrDefault(each.path(), false)
+                                ? each.ofKind(FaultKind.OLD_WRITE)
+                                : each)
+                        .toList(),
+                result.sites());
     }
 
     private static Optional<Finding> hidden(Finding old) {

@@ -8,10 +8,9 @@ import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
-import dev.fencing.input.file.ResourceDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,13 +23,20 @@ import java.util.stream.Stream;
  */
 final class MigrationsOnH2 {
     private final String tool;
-    private final List<Map<String, Setting>> all = new ArrayList<>();
+    private final CheckConfig module;
+    private final Path testFolder;
 
-    /** The configurations that tests use unless they choose a profile. */
-    private final List<Map<String, Setting>> ofTests = new ArrayList<>();
-
-    private MigrationsOnH2(String tool) {
+    private MigrationsOnH2(String tool, CheckConfig module) {
         this.tool = tool;
+        this.module = module;
+        this.testFolder = module.project().folder().resolve("src/test/resources");
+    }
+
+    /** What one configuration shows. */
+    private enum Use {
+        SWITCHED_OFF,
+        MAY_RUN_ON_H2,
+        UNKNOWN
     }
 
     /**
@@ -39,46 +45,74 @@ final class MigrationsOnH2 {
      * @param tool the prefix of the tool's settings, such as {@code flyway}
      */
     static boolean areSwitchedOff(String tool, List<CheckConfig> modules) {
-        MigrationsOnH2 settings = new MigrationsOnH2(tool);
-        modules.forEach(settings::read);
-        return settings.all.stream().anyMatch(settings::isOffInTests)
-                && settings.all.stream()
-                        .noneMatch(each ->
-                                namesH2(each) && settings.switchingOff(each).isEmpty());
-    }
-
-    private void read(CheckConfig module) {
-        List<Map<String, Setting>> tests =
-                configurations(module, Stream.of(module.project().folder().resolve("src/test/resources")));
-        ofTests.add(tests.get(0));
-        all.addAll(tests);
-        all.addAll(configurations(module, module.project().resources().stream().map(ResourceDirectory::path)));
-    }
-
-    private static List<Map<String, Setting>> configurations(CheckConfig module, Stream<Path> folders) {
-        InputLedger ledger = new InputLedger(module.root(), Encoding.named(module.encoding()), module.project());
-        List<Path> files = folders.filter(Files::isDirectory)
-                .flatMap(folder -> FileTree.of(new Location(folder, false), ledger).stream())
+        List<Use> uses = modules.stream()
+                .flatMap(module -> new MigrationsOnH2(tool, module).uses())
                 .toList();
-        return ConfigSources.read(files, ledger).configurations();
+        return uses.contains(Use.SWITCHED_OFF) && !uses.contains(Use.MAY_RUN_ON_H2);
     }
 
-    /** Any other profile may be that of production, or of only a few tests. */
-    private boolean isOffInTests(Map<String, Setting> configuration) {
-        return switchingOff(configuration)
-                .filter(setting -> ofTests.contains(configuration)
-                        || namesH2(configuration)
-                        || setting.origin().file().name().startsWith("application-test."))
-                .isPresent();
+    private Stream<Use> uses() {
+        // A test resource hides the application's resource of the same name.
+        Map<Path, Path> files = new HashMap<>();
+        module.project().resources().forEach(directory -> addFiles(directory.path(), files));
+        Stream<Map<String, Setting>> outsideTests =
+                configurations(files).stream().filter(each -> !isOfTestProfile(each));
+        addFiles(testFolder, files);
+        return Stream.concat(outsideTests, configurations(files).stream()).map(this::useIn);
+    }
+
+    private void addFiles(Path folder, Map<Path, Path> files) {
+        if (Files.isDirectory(folder)) {
+            FileTree.of(new Location(folder, false), ledger())
+                    .forEach(file -> files.put(folder.relativize(file), file));
+        }
+    }
+
+    private List<Map<String, Setting>> configurations(Map<Path, Path> files) {
+        return ConfigSources.read(files.values(), ledger()).configurations();
+    }
+
+    private InputLedger ledger() {
+        return new InputLedger(module.root(), Encoding.named(module.encoding()), module.project());
+    }
+
+    private Use useIn(Map<String, Setting> configuration) {
+        Optional<Setting> off = switchingOff(configuration);
+        if (off.isEmpty()) {
+            // Without a URL, a test gets an embedded database.
+            boolean isOnInTests = enabled(configuration)
+                    .filter(on -> isOfTests(on) || isOfTestProfile(configuration))
+                    .isPresent();
+            return isOnInTests || namesH2(configuration) ? Use.MAY_RUN_ON_H2 : Use.UNKNOWN;
+        }
+        // Any other profile may be that of production, or of only a few tests.
+        boolean isOfAllTests =
+                isOfTests(off.get()) && off.get().origin().file().name().startsWith("application.");
+        return isOfAllTests || isOfTestProfile(configuration) || namesH2(configuration)
+                ? Use.SWITCHED_OFF
+                : Use.UNKNOWN;
+    }
+
+    private boolean isOfTests(Setting setting) {
+        return setting.origin().file().file().startsWith(testFolder);
+    }
+
+    private static boolean isOfTestProfile(Map<String, Setting> configuration) {
+        Setting activated = configuration.get("spring.config.activate.on-profile");
+        return (activated != null && activated.items().contains("test"))
+                || configuration.values().stream()
+                        .anyMatch(each -> each.origin().file().name().startsWith("application-test."));
+    }
+
+    private Optional<Setting> enabled(Map<String, Setting> configuration) {
+        return Settings.of(tool, List.of(configuration)).get(0).option("enabled");
     }
 
     private Optional<Setting> switchingOff(Map<String, Setting> configuration) {
         Optional<Setting> excluded = Optional.ofNullable(configuration.get("spring.autoconfigure.exclude"))
                 .filter(setting -> setting.value().toLowerCase(Locale.ROOT).contains("." + tool + "autoconfiguration"));
-        return excluded.or(() -> Settings.of(tool, List.of(configuration))
-                .get(0)
-                .option("enabled")
-                .filter(setting -> setting.withDefaults().equalsIgnoreCase("false")));
+        return excluded.or(() ->
+                enabled(configuration).filter(setting -> setting.withDefaults().equalsIgnoreCase("false")));
     }
 
     private static boolean namesH2(Map<String, Setting> configuration) {

@@ -1,0 +1,61 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Recognises generated code that copies a key by its name: a mapper, a copier of properties or {@code toBuilder()}. */
+final class CopiedKeys {
+    private final CallGraph graph;
+    private final Set<String> names;
+
+    CopiedKeys(CallGraph graph, List<KnownField> keys) {
+        this.graph = graph;
+        this.names = keys.stream().map(key -> key.field().name()).collect(Collectors.toSet());
+    }
+
+    /** @param made a call without source that makes or fills the saved object */
+    boolean isCopiedBy(Mention made) {
+        TypedBody body = graph.body(made.member());
+        Expression.Call call = body.syntax().asCall(made.at());
+        List<Expression.Call> steps = Trees.chain(call);
+        if (steps.size() > 1 && call.name().equals("build")) {
+            // A step that sets the key is judged by its value.
+            return steps.stream().anyMatch(step -> step.name().equals("toBuilder"))
+                    && steps.stream().noneMatch(step -> names.contains(step.name()));
+        }
+        int target = ManagedEntities.copiesInto(body.owner(call), call.name()).orElse(-1);
+        return !leavesOut(body, call)
+                && IntStream.range(0, call.arguments().size())
+                        .anyMatch(i -> i != target
+                                && hasKey(body.type(call.arguments().get(i))
+                                        .content()
+                                        .name()));
+    }
+
+    /** A copier is given the names that it must ignore, and a mapper has them in an annotation. */
+    private boolean leavesOut(TypedBody body, Expression.Call call) {
+        return call.arguments().stream()
+                        .anyMatch(each -> each instanceof Expression.Text name
+                                && names.contains(name.text().text()))
+                || body.targets(call).stream()
+                        .anyMatch(mapper -> mapper.method().annotations().stream()
+                                .anyMatch(each -> graph.module().strings(each, "target", mapper.in()).stream()
+                                                .anyMatch(names::contains)
+                                        && each.value("ignore").isPresent()));
+    }
+
+    private boolean hasKey(String type) {
+        return graph.module().withSupertypes(type).stream()
+                .anyMatch(owner -> names.stream()
+                        .anyMatch(name -> graph.module().field(owner, name).isPresent()));
+    }
+}
