@@ -16,6 +16,8 @@ public enum FaultKind {
     UNMARKED_CLAIM,
     /** The value that is used as the epoch is not that of a claim. */
     OTHER_EPOCH,
+    /** Every path to the write begins in a method that nothing calls. */
+    UNUSED_CODE,
     /** The write is in an old migration. It is not shown, and only keeps the entry that a baseline may have for it. */
     OLD_WRITE
 }

@@ -173,7 +173,7 @@ public record Survey(
                     ? ""
                     : " The writes in " + Counted.list(elsewhere, LISTED)
                             + " can run on another thread, where a lease on " + job.name()
-                            + " fences nothing. The check says how to fence them.";
+                            + " fences nothing.";
         }
 
         /** Whether its advice is to fence a table that it writes. */

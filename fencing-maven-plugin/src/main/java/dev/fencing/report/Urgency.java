@@ -2,6 +2,7 @@ package dev.fencing.report;
 
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import java.util.List;
@@ -31,6 +32,6 @@ enum Urgency {
             // A missing column is a step of the set-up, which no baseline should accept.
             return reported.rule() == Rule.EpochColumnMissing ? OTHER : SQL_FILE;
         }
-        return !entries.isEmpty() && entries.stream().allMatch(CallPaths.Entry::uncalled) ? UNUSED_CODE : OTHER;
+        return reported.finding().faultKind() == FaultKind.UNUSED_CODE ? UNUSED_CODE : OTHER;
     }
 }

@@ -431,7 +431,7 @@ public final class JavaSources {
         if (declarations.isEmpty()) {
             return new Checked(CheckResult.empty(), List.of(), Set.of(), (id, table) -> List.of());
         }
-        progress.accept("resolving the types and calls in the sources");
+        progress.accept("analysing the calls and transactions of the whole program");
         ProjectChecker java = new ProjectChecker(
                 module,
                 declarations,

@@ -64,6 +64,23 @@ class ConsoleOrderTest extends MigratedProject {
                 .doesNotContain("fencing:baseline");
     }
 
+    @Test
+    void aStoredCallbackIsNotCalledUnused() throws IOException {
+        write("src/main/java/Admin.java", """
+    import java.util.*;
+    @org.springframework.stereotype.Service class Admin {
+        org.springframework.jdbc.core.JdbcTemplate jdbc;
+        final List<Runnable> steps = new ArrayList<>();
+        Admin() { steps.add(this::repair); }
+        void repair() { jdbc.update("UPDATE account SET balance = 1"); }
+    }""");
+        tables = "account:-:TRANSACTION";
+
+        assertThat(console(CheckRun.of(project())))
+                .contains("error: [UnfencedWrite]")
+                .doesNotContain("fencing:baseline");
+    }
+
     private static String console(Report report) {
         return ConsoleReport.of(report).stream()
                 .map(ConsoleReport.Message::text)

@@ -33,6 +33,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Causality;
 import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
@@ -275,9 +276,11 @@ public final class PathCheck {
                 .map(entry -> List.of(entry.first().type(), entry.first().member()))
                 .distinct()
                 .count();
+        String unused = messages.ifUnused(routes);
         Finding finding = at.saying(
-                        messages.message(route, chain(route), subject, entryPoints) + messages.ifUnused(routes),
+                        messages.message(route, chain(route), subject, entryPoints) + unused,
                         forOwnWorker(route).map(Fix::of).orElseGet(() -> fix(routes)))
+                .ofKind(unused.isEmpty() ? FaultKind.OTHER : FaultKind.UNUSED_CODE)
                 .along(evidence);
         return routes.stream().anyMatch(this::needsOnlyAttribute) ? finding.fixedBy(FixKind.ADMIT_REQUESTS) : finding;
     }
