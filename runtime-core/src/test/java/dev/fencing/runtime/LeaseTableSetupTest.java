@@ -56,7 +56,7 @@ class LeaseTableSetupTest {
         runJobs(h2, setup.find("fencing_lease", List.of()).orElseThrow());
 
         OwnWork.inOwnStatement(h2, connection -> Jdbc.update(connection, "DROP TABLE fencing_lease"));
-        assertThat(new NewLeaseTable(h2).create()).isTrue();
+        assertThat(new NewLeaseTable(h2, Optional.empty()).create()).isTrue();
         runJobs(h2, "fencing_lease");
     }
 
@@ -66,7 +66,7 @@ class LeaseTableSetupTest {
         h2.setURL("jdbc:h2:mem:" + TestDatabase.freshSchema());
         try (Connection reader = h2.getConnection()) {
             for (int round = 0; round < 200; round++) {
-                FutureTask<Boolean> creation = new FutureTask<>(new NewLeaseTable(h2)::create);
+                FutureTask<Boolean> creation = new FutureTask<>(new NewLeaseTable(h2, Optional.empty())::create);
                 new Thread(creation).start();
 
                 assertThat(epochsOnceItExists(reader)).hasSize(1);

@@ -21,7 +21,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -38,7 +37,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -63,8 +61,8 @@ import org.springframework.transaction.PlatformTransactionManager;
  *
  * <p>Fencing looks for the lease table in the connection's schema, and then in those of
  * {@code spring.flyway.default-schema}, {@code spring.flyway.schemas} and {@code spring.liquibase.default-schema}. On
- * PostgreSQL and H2, it finally looks in all other schemas, and asks you to set {@code lease-table} if it finds
- * several.
+ * PostgreSQL and H2, it finally looks in all other schemas for a table that the database user may update. It warns if
+ * it finds one, and asks you to set {@code lease-table} if it finds several.
  *
  * <p>To replace a default bean, define one of type {@code NamedLeases}, {@code FencedTransactions} or
  * {@code FencedJobs}, or one named {@code fencingLeaseKeeper} or {@code fencingArbiter}. If you replace the arbiter,
@@ -87,12 +85,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 @Lazy(false)
 public final class FencingAutoConfiguration {
 
-    /** The properties that say in which schema migrations create their tables. */
-    private static final List<String> MIGRATION_SCHEMAS =
-            List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
-
     private static final String CREATING_PROPERTIES =
             "Without a migration tool, set fencing.runtime.create-lease-table=true."
+                    + " If the service has its table in another schema, grant the privileges on that table."
                     + "\nIn tests, fencing.test.allow-fixtures=true creates the lease table."
                     + " Put it into src/test/resources/config/application.properties of every module whose tests start the"
                     + " application.";
@@ -255,7 +250,7 @@ public final class FencingAutoConfiguration {
         boolean isTest = FencingInitializer.allowsFixtures(environment);
         Optional<StartupPool> forTenants = StartupPool.ifNeeded(pool(dataSource));
         DataSource pool = forTenants.isPresent() ? forTenants.get() : pool(dataSource);
-        Optional<String> found = findLeaseTable(pool, properties, environment);
+        Optional<String> found = LeaseTableChoice.find(pool, properties, environment);
         JobTable table = properties.table(found.orElse(properties.leaseTable()));
         Optional<String> advice =
                 found.isPresent() ? Optional.empty() : create(pool, table, properties, context, isTest);
@@ -288,21 +283,6 @@ public final class FencingAutoConfiguration {
                             + " must be able to write the application's lease table, but " + problem.get());
         }
         return keeper;
-    }
-
-    private static Optional<String> findLeaseTable(
-            DataSource dataSource, FencingProperties properties, Environment environment) throws SQLException {
-        // Validate the name before it is used in SQL.
-        String name = properties.table(properties.leaseTable()).name();
-        Binder binder = Binder.get(environment);
-        List<String> schemas = MIGRATION_SCHEMAS.stream()
-                .flatMap(property -> binder.bind(property, Bindable.listOf(String.class)).orElseGet(List::of).stream())
-                .toList();
-        Optional<String> found = new LeaseTableSetup(dataSource).find(name, schemas);
-        found.filter(other -> !other.equals(name))
-                .ifPresent(other -> System.getLogger(StartupCheck.class.getName())
-                        .log(Level.INFO, "Using the lease table " + other + "."));
-        return found;
     }
 
     /** Creates the missing lease table if a property asks for that. Returns advice if it is still missing. */

@@ -22,14 +22,18 @@ final class LeaseTableCreation {
     /** Creates the missing table, or logs and returns a message that says why it has not. */
     static Optional<String> attempt(DataSource pool, FencingProperties properties, @Nullable ClassLoader loader)
             throws SQLException {
-        NewLeaseTable table = new NewLeaseTable(pool);
+        String name = properties.leaseTable();
+        int dot = name.indexOf('.');
+        NewLeaseTable table = new NewLeaseTable(pool, dot < 0 ? Optional.empty() : Optional.of(name.substring(0, dot)));
         // A counter or a stored epoch may be ahead of the clock, and an epoch column may be too small for its time.
         if (properties.sharedCounter() != null || !properties.epochTables().isEmpty()) {
             return refuse("shared-counter or epoch-tables is set, and new epochs must fit the stored ones."
                     + " Create it with a migration or a script.");
         }
-        if (!properties.leaseTable().equals(LeaseTableSetup.SHIPPED_NAME)) {
-            return refuse("lease-table is set, and an instance with a misspelt name would run every job again."
+        // A misspelt schema does no such harm, because it does not exist and the statement fails.
+        if (!name.substring(dot + 1).equals(LeaseTableSetup.SHIPPED_NAME)) {
+            return refuse("lease-table is set to another name than " + LeaseTableSetup.SHIPPED_NAME
+                    + ", and an instance with a misspelt name would run every job again."
                     + " Correct or remove that property, or create the table with a migration or a script.");
         }
         // Both tools leave a table of their own when they run, and Flyway refuses a schema that has only others.
@@ -42,15 +46,18 @@ final class LeaseTableCreation {
             if (table.create()) {
                 LOGGER.log(
                         Level.INFO,
-                        "Created the lease table " + LeaseTableSetup.SHIPPED_NAME + ". If there was one before, its"
-                                + " intervals, pauses and unfinished runs are forgotten.");
+                        "Created the lease table " + name + ". If there was one before, its"
+                                + " intervals, pauses and unfinished runs are forgotten."
+                                + " No instance of this service may still be using another lease table.");
             }
             return Optional.empty();
         } catch (SQLException e) {
             return refuse(
                     Failures.isDenied(e)
                             ? "the database user may not create it. Grant CREATE in the schema, or let its owner create"
-                                    + " the table. The database says: " + e.getMessage()
+                                    + " the table. If the service has another schema, as with hibernate.default_schema, set"
+                                    + " fencing.runtime.lease-table=<schema>.fencing_lease. The database says: "
+                                    + e.getMessage()
                             : "the statement failed. Start again, or create the table with a migration or a script."
                                     + " The database says: " + e.getMessage());
         }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -43,30 +44,18 @@ public record LeaseTableSetup(DataSource dataSource) {
      * @throws IllegalStateException if it is in none of those, and several other schemas have one
      */
     public Optional<String> find(String table, List<String> migrationSchemas) throws SQLException {
-        return OwnWork.inOwnStatement(dataSource, connection -> {
-            if (isPresent(connection, table)) {
-                return Optional.of(table);
-            }
-            if (table.contains(".")) {
-                return Optional.empty();
-            }
-            List<String> schemas = schemasWith(connection, table, migrationSchemas);
-            // Another instance may have created it meanwhile.
-            if (!schemas.isEmpty() && isPresent(connection, table)) {
-                return Optional.of(table);
-            }
-            if (schemas.size() > 1) {
-                throw new IllegalStateException("The connection's schema has no table " + table + ", and the schemas "
-                        + schemas + " each have one. Choose one, as in fencing.runtime.lease-table=" + schemas.get(0)
-                        + "." + table);
-            }
-            String quote = connection.getMetaData().getIdentifierQuoteString();
-            boolean foldsToUpper = connection.getMetaData().storesUpperCaseIdentifiers();
-            return schemas.stream()
-                    .findFirst()
-                    .map(schema ->
-                            (foldsToUpper ? quote + schema + quote : Identifier.schema(schema, quote)) + "." + table);
-        });
+        return OwnWork.inOwnStatement(
+                dataSource, connection -> find(connection, table, migrationSchemas, name -> true));
+    }
+
+    /**
+     * As {@link #find}, but passes over another schema's table if the database user may not update it. No instance of
+     * the service can have held a lease in that one.
+     */
+    public Optional<String> findUsable(String table, List<String> migrationSchemas) throws SQLException {
+        return OwnWork.inOwnStatement(
+                dataSource,
+                connection -> find(connection, table, migrationSchemas, name -> mayUpdate(connection, name)));
     }
 
     /** Returns a finding for each kind of write that the database user may not make. No row is changed. */
@@ -129,16 +118,90 @@ public record LeaseTableSetup(DataSource dataSource) {
         }
     }
 
-    /** On MySQL a schema is a database, and any other than the migrations' may belong to another application. */
-    private static List<String> schemasWith(Connection connection, String table, List<String> migrationSchemas)
+    private static Optional<String> find(
+            Connection connection, String table, List<String> migrationSchemas, Predicate<String> isUsable)
             throws SQLException {
+        if (isReached(connection, table, isUsable)) {
+            return Optional.of(table);
+        }
+        if (table.contains(".")) {
+            return Optional.empty();
+        }
+        List<String> schemas = schemasWith(connection, table);
+        // Another instance may have created it meanwhile.
+        if (!schemas.isEmpty() && isReached(connection, table, isUsable)) {
+            return Optional.of(table);
+        }
+        Optional<String> migrated = firstOf(migrationSchemas, schemas);
+        if (migrated.isPresent()) {
+            return Optional.of(qualified(connection, migrated.get(), table));
+        }
+        // On MySQL a schema is a database, and any other than the migrations' may belong to another application.
+        return hasSchemas(connection) ? guess(connection, table, schemas, isUsable) : Optional.empty();
+    }
+
+    /** Whether the name leads to the service's table. A search path may also lead it to another service's. */
+    private static boolean isReached(Connection connection, String table, Predicate<String> isUsable)
+            throws SQLException {
+        if (!isPresent(connection, table)) {
+            return false;
+        }
+        return table.contains(".")
+                || !hasSchemas(connection)
+                || isUsable.test(table)
+                || schemasWith(connection, table).contains(connection.getSchema());
+    }
+
+    /** Takes the only usable table of any schema, because instances of earlier releases do that too. */
+    private static Optional<String> guess(
+            Connection connection, String table, List<String> schemas, Predicate<String> isUsable) throws SQLException {
+        List<String> usable = new ArrayList<>();
+        for (String schema : schemas) {
+            String name = qualified(connection, schema, table);
+            if (isUsable.test(name)) {
+                usable.add(schema);
+            } else {
+                LOGGER.log(Level.INFO, "Ignoring " + name + ", because the database user may not update it.");
+            }
+        }
+        if (usable.size() > 1) {
+            throw new IllegalStateException("The connection's schema has no table " + table + ", and the schemas "
+                    + usable + " each have one. Name the one that running instances use, as in"
+                    + " fencing.runtime.lease-table=" + qualified(connection, usable.get(0), table)
+                    + ". For a new service, name a table in its own schema.");
+        }
+        return usable.isEmpty() ? Optional.empty() : Optional.of(qualified(connection, usable.get(0), table));
+    }
+
+    private static boolean mayUpdate(Connection connection, String table) {
+        // The name may come from the catalogue, so validate it before it is used in SQL.
+        return checkWrites(connection, Identifier.table(table)).stream()
+                .noneMatch(finding -> finding instanceof StartupFinding.MissingPrivilege missing
+                        && missing.privilege().equals("UPDATE"));
+    }
+
+    private static boolean hasSchemas(Connection connection) throws SQLException {
+        return !(Dialect.of(connection) instanceof MariaDb);
+    }
+
+    private static String qualified(Connection connection, String schema, String table) throws SQLException {
+        String quote = connection.getMetaData().getIdentifierQuoteString();
+        boolean foldsToUpper = connection.getMetaData().storesUpperCaseIdentifiers();
+        return (foldsToUpper ? quote + schema + quote : Identifier.schema(schema, quote)) + "." + table;
+    }
+
+    /** Returns an unquoted name as the catalogue stores it. */
+    static String folded(DatabaseMetaData catalogue, String name) throws SQLException {
+        if (catalogue.storesUpperCaseIdentifiers()) {
+            return name.toUpperCase(Locale.ROOT);
+        }
+        return catalogue.storesLowerCaseIdentifiers() ? name.toLowerCase(Locale.ROOT) : name;
+    }
+
+    private static List<String> schemasWith(Connection connection, String table) throws SQLException {
         DatabaseMetaData catalogue = connection.getMetaData();
-        boolean hasSchemas = !(Dialect.of(connection) instanceof MariaDb);
-        String stored = catalogue.storesUpperCaseIdentifiers()
-                ? table.toUpperCase(Locale.ROOT)
-                : catalogue.storesLowerCaseIdentifiers() ? table.toLowerCase(Locale.ROOT) : table;
         List<String> schemas = new ArrayList<>();
-        try (ResultSet tables = catalogue.getTables(null, null, stored, null)) {
+        try (ResultSet tables = catalogue.getTables(null, null, folded(catalogue, table), null)) {
             while (tables.next()) {
                 // The underscores in the name are wildcards.
                 if (tables.getString("TABLE_NAME").equalsIgnoreCase(table)) {
@@ -147,6 +210,10 @@ public record LeaseTableSetup(DataSource dataSource) {
                 }
             }
         }
+        return schemas;
+    }
+
+    private static Optional<String> firstOf(List<String> migrationSchemas, List<String> schemas) {
         for (String configured : migrationSchemas) {
             Optional<String> match = schemas.stream()
                     .filter(configured::equals)
@@ -155,10 +222,10 @@ public record LeaseTableSetup(DataSource dataSource) {
                             .filter(configured::equalsIgnoreCase)
                             .findFirst());
             if (match.isPresent()) {
-                return List.of(match.get());
+                return match;
             }
         }
-        return hasSchemas ? schemas : List.of();
+        return Optional.empty();
     }
 
     /** Returns the statements of the runtime's jar that create a table or sequence, and then its index or row. */

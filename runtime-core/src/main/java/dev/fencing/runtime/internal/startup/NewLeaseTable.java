@@ -3,6 +3,7 @@ package dev.fencing.runtime.internal.startup;
 import static dev.fencing.runtime.internal.startup.LeaseTableSetup.SHIPPED_NAME;
 
 import dev.fencing.runtime.internal.jdbc.Dialect;
+import dev.fencing.runtime.internal.jdbc.Identifier;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.MariaDb;
 import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
@@ -10,9 +11,11 @@ import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.PostgreSql;
 import dev.fencing.runtime.internal.store.Purge;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 
@@ -25,8 +28,10 @@ import javax.sql.DataSource;
  *
  * <p>One statement creates the table and its floor. Running instances therefore never see only the table, and an
  * instance that is paused midway blocks no other.
+ *
+ * @param schema as it is written in SQL, or empty for the connection's
  */
-public record NewLeaseTable(DataSource dataSource) {
+public record NewLeaseTable(DataSource dataSource, Optional<String> schema) {
 
     private static final int TIMEOUT_SECONDS = 30;
 
@@ -41,11 +46,11 @@ public record NewLeaseTable(DataSource dataSource) {
     /** Returns false if another instance has been faster. */
     public boolean create() throws SQLException {
         try {
-            withTimeout(NewLeaseTable::createWithFloor);
+            withTimeout(this::createWithFloor);
             return true;
         } catch (SQLException e) {
             // The loser of a race gets one of several errors, such as a duplicate key in PostgreSQL's catalogue.
-            if (withTimeout(connection -> LeaseTableSetup.isPresent(connection, SHIPPED_NAME))) {
+            if (withTimeout(connection -> LeaseTableSetup.isPresent(connection, name()))) {
                 return false;
             }
             throw e;
@@ -55,11 +60,22 @@ public record NewLeaseTable(DataSource dataSource) {
     /** Whether the schema that would get the table has no other. */
     public boolean isSchemaEmpty() throws SQLException {
         return withTimeout(connection -> {
-            try (ResultSet tables =
-                    connection.getMetaData().getTables(connection.getCatalog(), connection.getSchema(), "%", null)) {
+            DatabaseMetaData catalogue = connection.getMetaData();
+            String database = connection.getCatalog();
+            String stored = connection.getSchema();
+            if (schema.isPresent()) {
+                String unquoted = Identifier.unquoted(schema.get());
+                stored = unquoted.equals(schema.get()) ? LeaseTableSetup.folded(catalogue, unquoted) : unquoted;
+                database = Dialect.of(connection) instanceof MariaDb ? stored : database;
+            }
+            try (ResultSet tables = catalogue.getTables(database, stored, "%", null)) {
                 return !tables.next();
             }
         });
+    }
+
+    private String name() {
+        return schema.map(written -> written + ".").orElse("") + SHIPPED_NAME;
     }
 
     private <T> T withTimeout(Jdbc.Work<T> work) throws SQLException {
@@ -67,26 +83,28 @@ public record NewLeaseTable(DataSource dataSource) {
                 dataSource, connection -> NetworkTimeout.within(connection, TIMEOUT_SECONDS, work));
     }
 
-    private static long createWithFloor(Connection connection) throws SQLException {
+    private long createWithFloor(Connection connection) throws SQLException {
         List<String> shipped = LeaseTableSetup.shippedDdl(connection, SHIPPED_NAME);
-        String table = shipped.get(0);
-        String index = shipped.get(1);
+        String name = name();
+        String table = shipped.get(0).replace(SHIPPED_NAME, name);
+        String index = shipped.get(1).replace(" ON " + SHIPPED_NAME, " ON " + name);
         Dialect dialect = Dialect.of(connection);
         if (dialect instanceof PostgreSql) {
-            String floor = "INSERT INTO " + SHIPPED_NAME + " " + FLOOR.formatted(CLOCK);
-            return run(connection, "DO $$ BEGIN %s; %s; %s; END $$".formatted(table, index, floor));
+            String block = "BEGIN %s; %s; INSERT INTO %s %s; END".formatted(table, index, name, FLOOR.formatted(CLOCK));
+            // A schema's name may contain dollar signs, which would end a dollar quote.
+            return run(connection, "DO '" + block.replace("'", "''") + "'");
         }
         if (dialect instanceof MariaDb) {
             String columns = table.substring(0, table.lastIndexOf(')'));
-            String inlineIndex = index.replace("CREATE ", "").replace(" ON " + SHIPPED_NAME, "");
+            String inlineIndex = shipped.get(1).replace("CREATE ", "").replace(" ON " + SHIPPED_NAME, "");
             return run(connection, "%s, %s) %s".formatted(columns, inlineIndex, FLOOR.formatted(MYSQL_CLOCK)));
         }
         // H2 shows a new table to other sessions before its rows, so fill it under another name.
-        String draft = SHIPPED_NAME + "_" + UUID.randomUUID().toString().replace("-", "");
-        run(connection, table.replace(SHIPPED_NAME, draft) + " AS " + FLOOR.formatted(CLOCK));
+        String draft = name + "_" + UUID.randomUUID().toString().replace("-", "");
+        run(connection, table.replace(name, draft) + " AS " + FLOOR.formatted(CLOCK));
         Jdbc.Cleanup dropDraft = () -> run(connection, "DROP TABLE IF EXISTS " + draft);
         try (dropDraft) {
-            return run(connection, "ALTER TABLE %s RENAME TO %s; %s".formatted(draft, SHIPPED_NAME, index));
+            return run(connection, "ALTER TABLE %s RENAME TO %s; %s".formatted(draft, name, index));
         }
     }
 
