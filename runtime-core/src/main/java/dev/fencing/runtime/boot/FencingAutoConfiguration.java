@@ -247,7 +247,7 @@ public final class FencingAutoConfiguration {
             DataSource dataSource, FencingProperties properties, ConfigurableApplicationContext context)
             throws SQLException {
         Environment environment = context.getEnvironment();
-        boolean isTest = FencingInitializer.allowsFixtures(environment);
+        boolean isTest = TestSettings.allowFixtures(environment);
         Optional<StartupPool> forTenants = StartupPool.ifNeeded(pool(dataSource));
         DataSource pool = forTenants.isPresent() ? forTenants.get() : pool(dataSource);
         Optional<String> found = LeaseTableChoice.find(pool, properties, environment);

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.boot;
 
+import dev.fencing.runtime.internal.startup.TestRunners;
 import dev.fencing.runtime.spring.FencedJobPostProcessor;
 import dev.fencing.runtime.spring.FencedJobs;
 import dev.fencing.runtime.spring.FixtureWritesPostProcessor;
@@ -15,27 +16,22 @@ import org.springframework.core.env.Environment;
 /**
  * Registers the {@link FencedJobPostProcessor} in every Boot application, even if the auto-configuration is off,
  * excluded, or left out by a test slice. Otherwise a {@code @FencedJob} method would run unfenced there. It also
- * registers the support for test fixtures.
+ * registers the support for test fixtures, and the check of Quartz jobs.
  */
 final class FencingInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
-
-    static boolean allowsFixtures(Environment environment) {
-        return environment.getProperty("fencing.test.allow-fixtures", Boolean.class, false);
-    }
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         if (context.getBeanFactory() instanceof DefaultListableBeanFactory beans) {
-            RootBeanDefinition jobMethods = new RootBeanDefinition(FencingInitializer.class);
-            jobMethods.setFactoryMethodName("jobMethods");
-            register(beans, FencedJobPostProcessor.class, jobMethods);
-            // Read the property only after all initializers have run, because a test may set it in a later one.
+            register(beans, FencedJobPostProcessor.class, madeBy("jobMethods"));
+            // Read the properties only after all initializers have run, because a test may set them in a later one.
             context.addBeanFactoryPostProcessor(unused -> {
-                if (allowsFixtures(context.getEnvironment())) {
-                    register(
-                            beans,
-                            FixtureWritesPostProcessor.class,
-                            new RootBeanDefinition(FixtureWritesPostProcessor.class));
+                if (TestSettings.allowFixtures(context.getEnvironment())) {
+                    register(beans, FixtureWritesPostProcessor.class, madeBy("fixtureWrites"));
+                }
+                if (QuartzJobScan.hasQuartz(context.getClassLoader())
+                        && !"false".equalsIgnoreCase(context.getEnvironment().getProperty(RuntimeCondition.PROPERTY))) {
+                    register(beans, QuartzJobCheck.class, new RootBeanDefinition(QuartzJobCheck.class));
                 }
             });
         }
@@ -51,6 +47,19 @@ final class FencingInitializer implements ApplicationContextInitializer<Configur
                 });
             }
         });
+    }
+
+    /** Creates the post-processor, which throws in production. */
+    static FixtureWritesPostProcessor fixtureWrites(Environment environment) {
+        return TestSettings.isTest(environment)
+                ? TestRunners.asTest(FixtureWritesPostProcessor::new)
+                : new FixtureWritesPostProcessor();
+    }
+
+    private static RootBeanDefinition madeBy(String factoryMethod) {
+        RootBeanDefinition definition = new RootBeanDefinition(FencingInitializer.class);
+        definition.setFactoryMethodName(factoryMethod);
+        return definition;
     }
 
     private static void register(DefaultListableBeanFactory beans, Class<?> type, RootBeanDefinition definition) {

@@ -43,7 +43,7 @@ final class NonJobWriterAutoConfiguration {
                 return transactions(managers.getIfUnique(), dataSources.getIfUnique());
             } catch (CannotGetJdbcConnectionException e) {
                 // A test may call a writer whose repositories are mocks.
-                if (FencingInitializer.allowsFixtures(environment)) {
+                if (TestSettings.allowFixtures(environment)) {
                     return null;
                 }
                 throw e;

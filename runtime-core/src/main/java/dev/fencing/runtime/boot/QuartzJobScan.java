@@ -6,9 +6,10 @@ import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -21,6 +22,8 @@ import org.springframework.context.annotation.ClassPathScanningCandidateComponen
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.env.Environment;
+import org.springframework.core.io.ResourceLoader;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.core.type.filter.AssignableTypeFilter;
@@ -39,7 +42,7 @@ final class QuartzJobScan {
             return true;
         }
         // An application with its own FencedJobs has configured the runtime itself.
-        if (!ClassUtils.isPresent(JOB, context.getClassLoader())
+        if (!hasQuartz(context.getClassLoader())
                 || BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
                                         Objects.requireNonNull(context.getBeanFactory()), FencedJobs.class, true, false)
                                 .length
@@ -47,7 +50,9 @@ final class QuartzJobScan {
             return false;
         }
         try {
-            if (!hasJob(context)) {
+            if (jobs(context.getRegistry(), context.getEnvironment(), context.getResourceLoader())
+                    .findAny()
+                    .isEmpty()) {
                 return false;
             }
             // The application has not asked for the runtime, so a wrong property must not stop it.
@@ -65,20 +70,20 @@ final class QuartzJobScan {
         return true;
     }
 
-    private static boolean hasJob(ConditionContext context) {
-        ClassLoader loader = context.getClassLoader();
-        var scanner = new ClassPathScanningCandidateComponentProvider(false, context.getEnvironment());
-        scanner.setResourceLoader(context.getResourceLoader());
+    static boolean hasQuartz(@Nullable ClassLoader loader) {
+        return ClassUtils.isPresent(JOB, loader);
+    }
+
+    static Stream<Class<?>> jobs(BeanDefinitionRegistry registry, Environment environment, ResourceLoader resources) {
+        ClassLoader loader = resources.getClassLoader();
+        var scanner = new ClassPathScanningCandidateComponentProvider(false, environment);
+        scanner.setResourceLoader(resources);
         scanner.addIncludeFilter(new AssignableTypeFilter(ClassUtils.resolveClassName(JOB, loader)));
-        for (String root : packages(context.getRegistry())) {
-            for (BeanDefinition job : scanner.findCandidateComponents(root)) {
-                if (FencedJobPostProcessor.appliesTo(
-                        ClassUtils.resolveClassName(Objects.requireNonNull(job.getBeanClassName()), loader))) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return packages(registry).stream()
+                .flatMap(root -> scanner.findCandidateComponents(root).stream())
+                .<Class<?>>map(
+                        job -> ClassUtils.resolveClassName(Objects.requireNonNull(job.getBeanClassName()), loader))
+                .filter(FencedJobPostProcessor::appliesTo);
     }
 
     /** Asking {@code AutoConfigurationPackages} would create that bean before all packages are registered. */

@@ -4,6 +4,7 @@ import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.JobTable;
 import dev.fencing.runtime.StartupCheck;
 import dev.fencing.runtime.UnsupportedDatabaseException;
+import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.NoDatabase;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import dev.fencing.runtime.internal.startup.TestRunners;
@@ -11,6 +12,7 @@ import dev.fencing.runtime.spring.FencedTransactions;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
@@ -29,7 +31,8 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
  * <ul>
  *   <li>a test with {@code allow-fixtures} that has no pool, no reachable database or an unsupported one;
  *   <li>a training run, which exits before its timers start;
- *   <li>an application whose only jobs are Quartz classes, which it may never schedule.
+ *   <li>an application whose only jobs are Quartz classes, which it may never schedule. {@link QuartzJobCheck} stops it
+ *       if it has scheduled one.
  * </ul>
  *
  * <p>The bean is then built on {@link NoDatabase}, so it can be injected, and each job throws.
@@ -46,25 +49,26 @@ final class RuntimeStart {
 
     private final ConfigurableListableBeanFactory beans;
     private final boolean isTest;
-    private final boolean isOptional;
-    private volatile @Nullable NoDatabase absent;
+    private final boolean isTrainingRun;
+    private final boolean hasOnlyQuartzJobs;
+    private volatile @Nullable RefusingPool absent;
 
     RuntimeStart(ConfigurableApplicationContext context) {
         this.beans = context.getBeanFactory();
-        this.isTest = FencingInitializer.allowsFixtures(context.getEnvironment()) && TestRunners.isCalledByTest();
+        this.isTest = TestSettings.isTest(context.getEnvironment());
         // Spring ignores this property in the Environment, and would go on running.
-        this.isOptional = "onRefresh".equalsIgnoreCase(SpringProperties.getProperty("spring.context.exit"))
-                || beans.containsBeanDefinition(QuartzJobScan.MARKER);
+        this.isTrainingRun = "onRefresh".equalsIgnoreCase(SpringProperties.getProperty("spring.context.exit"));
+        this.hasOnlyQuartzJobs = beans.containsBeanDefinition(QuartzJobScan.MARKER);
     }
 
     /** Creates a bean, or else its stand-in. After one failure, no further bean waits for the database. */
     <T> T create(Creation<T> real, StandIn<T> standIn) throws SQLException {
-        NoDatabase pool = absent;
+        RefusingPool pool = absent;
         if (pool == null) {
             try {
                 return real.create();
             } catch (SQLException | RuntimeException e) {
-                if (!isOptional && !(isTest && showsNoDatabase(e))) {
+                if (!isExpected(e) && !(hasOnlyQuartzJobs && mayStayIdle(e))) {
                     throw e;
                 }
                 pool = new RefusingPool(e);
@@ -74,6 +78,11 @@ final class RuntimeStart {
             }
         }
         return standIn.create(pool);
+    }
+
+    /** Returns why jobs cannot run, unless they can, or this start does not need them. */
+    Optional<Exception> unexpectedFailure() {
+        return Optional.ofNullable(absent).map(pool -> pool.cause).filter(cause -> !isExpected(cause));
     }
 
     /** Returns a bean that another one needs. Spring does not record a provider's bean for the order of shutdown. */
@@ -92,7 +101,7 @@ final class RuntimeStart {
     /** The same for the pool. If the application may do without it, this throws unless its database answers. */
     DataSource injectPool(ObjectProvider<DataSource> provider, String user) {
         DataSource pool = inject(provider, DataSource.class, user);
-        if (isTest || isOptional) {
+        if (isTest || isTrainingRun || hasOnlyQuartzJobs) {
             DatabaseProbe.requireAnswer(pool);
         }
         return pool;
@@ -104,6 +113,16 @@ final class RuntimeStart {
 
     static FencedTransactions standInTransactions(NoDatabase pool) {
         return FencedTransactions.of(new DataSourceTransactionManager(pool), pool);
+    }
+
+    private boolean isExpected(Exception failure) {
+        return isTrainingRun || (isTest && showsNoDatabase(failure));
+    }
+
+    /** After an outage, a job that is scheduled only later would go on throwing although the database is back. */
+    private static boolean mayStayIdle(Exception failure) {
+        return TestRunners.isCalledByTest()
+                || Failures.causes(failure).stream().noneMatch(SQLException.class::isInstance);
     }
 
     /** Any other failure is a mistake in the set-up, which a test should show. */

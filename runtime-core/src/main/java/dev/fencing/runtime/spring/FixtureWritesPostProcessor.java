@@ -38,7 +38,8 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
         if (!TestRunners.isCalledByTest()) {
             throw new IllegalStateException(
                     "fencing.test.allow-fixtures lets all code outside jobs pass the guards, and no test"
-                            + " has started this application. Set it only in the configuration under src/test/resources.");
+                            + " has started this application. Set it only in the configuration under src/test/resources."
+                            + " That file also works with spring-boot:test-run and bootTestRun.");
         }
     }
 
