@@ -17,6 +17,7 @@ import java.lang.annotation.Target;
  * unless the lease was lost. A run that has lost its lease always throws.
  *
  * <p>Durations are written as in {@code 30s}, {@code 5m} or {@code PT1H}, and may be {@code ${property}} placeholders.
+ * A bare number means seconds, and gets a warning at startup.
  *
  * <p>In the name, the value of an expression can be text, a number, an enum, a UUID, a date or time, a path, a record,
  * or a class with one field or only final fields.

@@ -5,15 +5,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.SpringAsmInfo;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
@@ -26,6 +24,7 @@ final class ClassFileAnnotation {
     /** The entry that means that the class itself is annotated, in a set of annotated methods. */
     static final String CLASS = "";
 
+    private final String name;
     private final String descriptor;
     private final @Nullable String flag;
     private final Map<Class<?>, Set<String>> cache = new ConcurrentReferenceHashMap<>();
@@ -36,6 +35,7 @@ final class ClassFileAnnotation {
 
     /** @param flag an element that must be true for the annotation to count */
     ClassFileAnnotation(String name, @Nullable String flag) {
+        this.name = name;
         this.descriptor = "L" + name.replace('.', '/') + ";";
         this.flag = flag;
     }
@@ -53,59 +53,23 @@ final class ClassFileAnnotation {
         return annotated;
     }
 
-    private Set<String> read(Class<?> type) {
-        Set<String> annotated = new HashSet<>();
+    /** Returns each use of the annotation on a class or on the methods that it declares. */
+    List<StoredAnnotation> usesIn(Class<?> type) {
         try (InputStream content =
                 type.getClassLoader() == null ? null : type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
             byte[] bytes = content == null ? new byte[0] : content.readAllBytes();
-            if (new String(bytes, StandardCharsets.ISO_8859_1).contains(descriptor)) {
-                new ClassReader(bytes).accept(new Collector(annotated), ClassReader.SKIP_CODE);
+            if (!new String(bytes, StandardCharsets.ISO_8859_1).contains(descriptor)) {
+                return List.of();
             }
+            return StoredAnnotation.allIn(new ClassReader(bytes)).stream()
+                    .filter(use -> use.type().equals(name) && (flag == null || use.isTrue(flag)))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the annotations of " + type.getName(), e);
         }
-        return Set.copyOf(annotated);
     }
 
-    private final class Collector extends ClassVisitor {
-
-        private final Set<String> annotated;
-
-        Collector(Set<String> annotated) {
-            super(SpringAsmInfo.ASM_VERSION);
-            this.annotated = annotated;
-        }
-
-        @Override
-        public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
-            return note(annotation, CLASS);
-        }
-
-        @Override
-        public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] exceptions) {
-            return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
-                @Override
-                public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
-                    return note(annotation, name + type);
-                }
-            };
-        }
-
-        private @Nullable AnnotationVisitor note(String annotation, String member) {
-            if (!annotation.equals(descriptor)) {
-                return null;
-            } else if (flag == null) {
-                annotated.add(member);
-                return null;
-            }
-            return new AnnotationVisitor(SpringAsmInfo.ASM_VERSION) {
-                @Override
-                public void visit(String element, Object value) {
-                    if (element.equals(flag) && value.equals(true)) {
-                        annotated.add(member);
-                    }
-                }
-            };
-        }
+    private Set<String> read(Class<?> type) {
+        return usesIn(type).stream().map(StoredAnnotation::member).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -197,7 +197,7 @@ public final class FencedJobs {
         try {
             return leases.isDone(name);
         } catch (SQLException e) {
-            throw SpringFailures.translate(e);
+            throw SpringFailures.translate(JobId.of(name), e);
         }
     }
 
@@ -206,7 +206,7 @@ public final class FencedJobs {
         try {
             return runner().run(spec(), name, task::run);
         } catch (SQLException e) {
-            throw SpringFailures.translate(e);
+            throw SpringFailures.translate(JobId.of(name), e);
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

@@ -107,7 +107,7 @@ final class JobInterceptor implements MethodInterceptor {
             if (call.hasBegun) {
                 failures.put(name, e);
             }
-            Exception translated = e instanceof SQLException own ? SpringFailures.translate(own) : e;
+            Exception translated = e instanceof SQLException own ? SpringFailures.translate(JobId.of(name), own) : e;
             // If the job's method threw an SQLException, its callers expect that exception, not Spring's translation.
             throw call.sqlFailure != null && translated instanceof DataAccessException ? call.sqlFailure : translated;
         }

@@ -5,7 +5,9 @@ import dev.fencing.runtime.internal.job.JobOptions;
 import dev.fencing.runtime.internal.job.JobSpec;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +20,15 @@ import org.springframework.transaction.annotation.Isolation;
  * The settings of a {@code @FencedJob} method.
  *
  * @param transaction what {@code @Transactional} declares for the method, or the defaults
+ * @param bareNumbers the durations that have no unit, by attribute
  */
 record JobMethod(
-        Method method, JobName name, JobOptions options, boolean keepsTransactions, TransactionDefinition transaction) {
+        Method method,
+        JobName name,
+        JobOptions options,
+        boolean keepsTransactions,
+        TransactionDefinition transaction,
+        Map<String, String> bareNumbers) {
 
     JobMethod {
         Class<?> type = method.getReturnType();
@@ -54,17 +62,20 @@ record JobMethod(
                 .get(JobMethods.ANNOTATION);
         UnaryOperator<String> attribute = key -> placeholders.apply(annotation.getString(key));
         JobName name = JobName.parse(attribute.apply("value"), method);
+        Map<String, String> bareNumbers = new TreeMap<>();
         JobOptions options = new JobOptions(
-                duration("lease", attribute),
-                duration("minInterval", attribute),
-                duration("maxRunTime", attribute),
+                duration("lease", attribute, bareNumbers),
+                duration("minInterval", attribute, bareNumbers),
+                duration("maxRunTime", attribute, bareNumbers),
                 JobOptions.IfTaken.valueOf(
                         annotation.getValue("ifTaken").orElseThrow().toString()),
                 // An application may have the annotations of a release without the remaining attributes.
-                annotation.getValue("maxWait").isPresent() ? duration("maxWait", attribute) : Optional.empty(),
+                annotation.getValue("maxWait").isPresent()
+                        ? duration("maxWait", attribute, bareNumbers)
+                        : Optional.empty(),
                 has(annotation, "resume", "AFTER_CRASH"),
                 annotation.getValue("maxAttempts", Integer.class).orElse(JobSpec.DEFAULT_ATTEMPTS));
-        return new JobMethod(method, name, options, has(annotation, "transactions", "EACH"), transaction);
+        return new JobMethod(method, name, options, has(annotation, "transactions", "EACH"), transaction, bareNumbers);
     }
 
     /**
@@ -99,13 +110,18 @@ record JobMethod(
         return type == Optional.class ? Optional.empty() : null;
     }
 
-    private static Optional<Duration> duration(String key, UnaryOperator<String> attribute) {
+    private static Optional<Duration> duration(
+            String key, UnaryOperator<String> attribute, Map<String, String> bareNumbers) {
         String text = attribute.apply(key).strip();
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Durations.parse(text)
+        Duration duration = Durations.parse(text)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        key + " is \"" + text + "\". Write a duration such as 30s, 5m or PT1H.")));
+                        key + " is \"" + text + "\". Write a duration such as 30s, 5m or PT1H."));
+        if (Durations.isBareNumber(text) && !duration.isZero()) {
+            bareNumbers.put(key, text);
+        }
+        return Optional.of(duration);
     }
 }

@@ -36,6 +36,7 @@ final class JobWarnings {
         Method method = job.method();
         String subject = "The @FencedJob " + method.getDeclaringClass().getName() + "." + method.getName();
         warnOfRetries(job, subject);
+        job.bareNumbers().forEach((attribute, number) -> warnOfBareNumber(subject, attribute, number));
         Class<?>[] types = method.getParameterTypes();
         for (int index : job.name().wholeParameters()) {
             if (NameText.refuses(types[index])) {
@@ -63,6 +64,15 @@ final class JobWarnings {
                                     + job.name().template() + "-"
                                     + expression(method, index) + "\", or use ifTaken = WAIT without a minInterval."));
         }
+    }
+
+    private static void warnOfBareNumber(String subject, String attribute, String number) {
+        LOGGER.log(
+                Level.WARNING,
+                subject + " has the bare number " + number + " as its " + attribute + "."
+                        + " Fencing reads that as seconds, but ShedLock and @Scheduled read milliseconds."
+                        + " Add the unit, as in " + number + "s or " + number + "ms."
+                        + " It may also follow a placeholder, as in \"${property}ms\".");
     }
 
     private static void warnOfRetries(JobMethod job, String subject) {

@@ -2,8 +2,11 @@ package dev.fencing.runtime.spring;
 
 import java.lang.reflect.Method;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.asm.Type;
+import org.springframework.util.ClassUtils;
 
 /**
  * The methods of a class that {@code @NonJobWriter} covers. They are read from class files, because the annotation is
@@ -20,6 +23,17 @@ record NonJobMethods(Set<String> declared, Set<String> background) {
     static NonJobMethods of(Class<?> type) {
         Set<String> declared = members(ANY, type);
         return new NonJobMethods(declared, declared.isEmpty() ? Set.of() : members(BACKGROUND, type));
+    }
+
+    /** Returns the tables that the annotations on and around a class name. */
+    static Stream<String> tables(Class<?> type) {
+        return Stream.of(
+                        Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass),
+                        Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass),
+                        ClassUtils.getAllInterfacesForClassAsSet(type).stream())
+                .flatMap(types -> types)
+                .flatMap(declaring -> ANY.usesIn(declaring).stream())
+                .flatMap(use -> use.values("tables").stream());
     }
 
     boolean isEmpty() {

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,10 +18,11 @@ import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.EnvironmentAware;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
-import org.springframework.core.log.LogAccessor;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -42,6 +44,8 @@ public final class NonJobWriterPostProcessor
 
     /** Absent if this post-processor is not a bean itself. It then does not support circular references. */
     private Optional<EarlyProxies> earlyProxies = Optional.empty();
+
+    private @Nullable BeanDefinitionRegistry definitions;
 
     /**
      * Creates the post-processor. The supplier is called on first use, because post-processors are created before other
@@ -75,6 +79,7 @@ public final class NonJobWriterPostProcessor
     @Override
     public void setBeanFactory(BeanFactory beans) {
         earlyProxies = Optional.of(new EarlyProxies((ConfigurableBeanFactory) beans));
+        definitions = beans instanceof BeanDefinitionRegistry registry ? registry : null;
     }
 
     @Override
@@ -115,16 +120,27 @@ public final class NonJobWriterPostProcessor
             proxy.addAdvice(afterThreadSwitch(proxy.getAdvisors()), advice);
             return bean;
         } else if (!Proxies.canSubclass(bean.getClass())) {
-            new LogAccessor(getClass())
-                    .warn("The @NonJobWriter bean " + name
-                            + " cannot be proxied, so guards refuse its writes."
-                            + " Remove final modifiers and private constructors, or call"
-                            + " FencedTransactions.declareNonJobWrite() in each transaction.");
+            warnOfGuards(ClassUtils.getUserClass(bean), name);
             return bean;
         }
         Advised proxy = Proxies.subclass(bean);
         proxy.addAdvice(advice);
         return proxy;
+    }
+
+    private void warnOfGuards(Class<?> type, String name) {
+        if (!GuardedTables.mayBeWrittenBy(type, definitions)) {
+            return;
+        }
+        // Otherwise the final methods are those of Spring's subclass.
+        String remedy = Proxies.canSubclass(type)
+                ? "Move the method out of the @Configuration class"
+                : "Remove final modifiers and private constructors";
+        System.getLogger(getClass().getName())
+                .log(
+                        Level.WARNING,
+                        "The @NonJobWriter bean " + name + " cannot be proxied, so guards refuse its writes. " + remedy
+                                + ", or call FencedTransactions.declareNonJobWrite() in each transaction.");
     }
 
     private boolean isOwn(Advisor advisor) {

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.OutcomeUnknownException;
 import java.sql.SQLException;
 import org.springframework.dao.DataAccessException;
@@ -16,10 +17,19 @@ final class SpringFailures {
     private SpringFailures() {}
 
     static RuntimeException translate(SQLException failure) {
+        return translate("Fencing", failure);
+    }
+
+    /** Names the job, because a scheduler logs only the exception. */
+    static RuntimeException translate(JobId job, SQLException failure) {
+        return translate("Fenced job " + job.printable(), failure);
+    }
+
+    private static RuntimeException translate(String task, SQLException failure) {
         if (failure instanceof OutcomeUnknownException) {
             return new HeuristicCompletionException(HeuristicCompletionException.STATE_UNKNOWN, failure);
         }
-        DataAccessException known = new SQLExceptionSubclassTranslator().translate("Fencing", null, failure);
-        return known != null ? known : new UncategorizedSQLException("Fencing", null, failure);
+        DataAccessException known = new SQLExceptionSubclassTranslator().translate(task, null, failure);
+        return known != null ? known : new UncategorizedSQLException(task, null, failure);
     }
 }

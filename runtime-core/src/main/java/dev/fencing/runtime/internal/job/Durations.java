@@ -30,13 +30,17 @@ public final class Durations {
      * a negative duration.
      */
     public static Optional<Duration> parse(String written) {
-        String text = written.toLowerCase(Locale.ROOT) + (written.matches("\\+?\\d+") ? "s" : "");
+        String text = written.toLowerCase(Locale.ROOT) + (isBareNumber(written) ? "s" : "");
         try {
             return Optional.of(PARTS.matcher(text).matches() ? sum(text) : Duration.parse(text))
                     .filter(duration -> !duration.isNegative());
         } catch (DateTimeException | ArithmeticException | NumberFormatException invalid) {
             return Optional.empty();
         }
+    }
+
+    public static boolean isBareNumber(String written) {
+        return written.matches("\\+?\\d+");
     }
 
     private static Duration sum(String text) {

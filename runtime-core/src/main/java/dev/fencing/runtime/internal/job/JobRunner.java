@@ -73,10 +73,13 @@ public final class JobRunner<E> {
     /** Returns whether the body ran; false if the name is taken. */
     public boolean run(JobSpec job, String name, Origin origin, Body<E> body) throws Exception {
         String listed = job.declaredName().orElse(name);
+        JobId id = JobId.of(name);
         Optional<Run.Claimed> claimed;
         try {
-            claimed = acquire(job, JobId.of(name), origin);
+            claimed = acquire(job, id, origin);
         } catch (SQLException | RuntimeException e) {
+            // Callers may depend on the class of the pool's or driver's exception, so it is not wrapped.
+            e.addSuppressed(new FailedClaim(id));
             listener().ran(new JobRun(listed, JobRun.Outcome.FAILED, Duration.ZERO));
             throw e;
         }
@@ -85,7 +88,7 @@ public final class JobRunner<E> {
         } else if (!(origin instanceof Origin.Resumed)) {
             // A repeated call was counted when it was first made, if it was made here at all.
             listener().ran(new JobRun(listed, JobRun.Outcome.SKIPPED, Duration.ZERO));
-            skips.skipped(listed, JobId.of(name), job.owner());
+            skips.skipped(listed, id, job.owner());
         }
         return claimed.isPresent();
     }
@@ -268,5 +271,14 @@ public final class JobRunner<E> {
 
     private static Duration since(long nanos) {
         return Duration.ofNanos(Math.max(1, System.nanoTime() - nanos));
+    }
+
+    /** Puts the job's name into a stack trace. */
+    private static final class FailedClaim extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        FailedClaim(JobId name) {
+            super("The job " + name.printable() + " could not be claimed, and has not run.", null, false, false);
+        }
     }
 }
