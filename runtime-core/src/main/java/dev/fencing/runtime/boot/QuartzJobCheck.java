@@ -48,10 +48,9 @@ final class QuartzJobCheck implements SmartInitializingSingleton {
 
     @Override
     public void afterSingletonsInstantiated() {
-        Optional<Exception> runtimeProblem = runtimeProblem();
         for (Class<?> job : jobs()) {
             Optional<Exception> ownProblem = problemOf(job);
-            Optional<Exception> problem = ownProblem.or(() -> runtimeProblem);
+            Optional<Exception> problem = ownProblem.or(this::runtimeProblem);
             if (problem.isPresent() && isScheduled(job)) {
                 throw new BeanInitializationException(
                         "The Quartz job " + job.getName() + " cannot run.", problem.get());
@@ -82,10 +81,11 @@ final class QuartzJobCheck implements SmartInitializingSingleton {
     }
 
     private Optional<Exception> runtimeProblem() {
-        // A test slice has no runtime, as with a bean's job.
-        if (beans.getBeanProvider(FencedJobs.class).stream().findAny().isEmpty()
-                && !TestSettings.allowFixtures(context.getEnvironment())) {
-            return Optional.of(new MissingRuntimeException(FencedJobs.class, context.getEnvironment()));
+        if (beans.getBeanProvider(FencedJobs.class).stream().findAny().isEmpty()) {
+            // A test slice may lack the runtime, as with a bean's job.
+            return TestSettings.allowFixtures(context.getEnvironment())
+                    ? Optional.empty()
+                    : Optional.of(new MissingRuntimeException(FencedJobs.class, context.getEnvironment()));
         }
         return beans.getBeanProvider(RuntimeStart.class).stream().findAny().flatMap(RuntimeStart::unexpectedFailure);
     }

@@ -119,7 +119,10 @@ final class RuntimeStart {
         return isTrainingRun || (isTest && showsNoDatabase(failure));
     }
 
-    /** After an outage, a job that is scheduled only later would go on throwing although the database is back. */
+    /**
+     * After an outage, a job that is scheduled only later would go on throwing although the database is back. A test
+     * that schedules no job may have no database at all.
+     */
     private static boolean mayStayIdle(Exception failure) {
         return TestRunners.isCalledByTest()
                 || Failures.causes(failure).stream().noneMatch(SQLException.class::isInstance);
