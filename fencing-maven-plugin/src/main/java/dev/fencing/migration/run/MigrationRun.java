@@ -345,7 +345,7 @@ public final class MigrationRun {
 
     /** The runtime creates no counter, no epoch column and no lease table of another name. */
     private static boolean runtimeCanCreate(String leaseTable, List<GuardedTable> tables, List<Changes> changes) {
-        return leaseTable.equals(LeaseTable.DEFAULT_NAME)
+        return leaseTable.substring(leaseTable.indexOf('.') + 1).equals(LeaseTable.DEFAULT_NAME)
                 && tables.stream().allMatch(table -> table.order() == GuardedTable.Order.TRANSACTION)
                 && changes.stream()
                         .allMatch(each -> !each.lease().table().isEmpty()

@@ -7,6 +7,7 @@ import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,23 +47,34 @@ final class LeaseTableChoice {
                 properties.ignoredFindings().contains(StartupFinding.MissingPrivilege.class.getSimpleName());
         Optional<String> found =
                 runsWithoutPrivileges ? setup.find(name, migrationSchemas) : setup.findUsable(name, migrationSchemas);
-        found.filter(table -> !table.equals(name)).ifPresent(table -> log(table, migrationSchemas, environment));
+        Optional<String> ofHibernate =
+                Optional.ofNullable(environment.getProperty(HIBERNATE_SCHEMA)).map(Identifier::unquoted);
+        if (found.equals(Optional.of(name))) {
+            List<String> own = new ArrayList<>(migrationSchemas);
+            // Migrations without a configured schema create the table in the connection's, whatever Hibernate's is.
+            if (properties.createLeaseTable() || !own.isEmpty()) {
+                ofHibernate.ifPresent(own::add);
+            }
+            setup.foundOutside(name, own).ifPresent(LeaseTableChoice::warn);
+        } else {
+            found.ifPresent(table -> log(table, Stream.concat(migrationSchemas.stream(), ofHibernate.stream())));
+        }
         return found;
     }
 
-    private static void log(String table, List<String> migrationSchemas, Environment environment) {
+    private static void log(String table, Stream<String> ownSchemas) {
         String schema = Identifier.unquoted(table.substring(0, table.lastIndexOf('.')));
-        boolean isOwn = Stream.concat(
-                        migrationSchemas.stream(), Stream.ofNullable(environment.getProperty(HIBERNATE_SCHEMA)))
-                .map(Identifier::unquoted)
-                .anyMatch(schema::equalsIgnoreCase);
-        if (isOwn) {
+        if (ownSchemas.map(Identifier::unquoted).anyMatch(schema::equalsIgnoreCase)) {
             LOGGER.log(Level.INFO, "Using the lease table " + table + ".");
-            return;
+        } else {
+            warn(table);
         }
+    }
+
+    private static void warn(String table) {
         LOGGER.log(
                 Level.WARNING,
-                "Using the lease table " + table + ", because the service's own schema has none."
+                "Using the lease table " + table + ", which is outside the service's own schema."
                         + " If another service or environment uses it too, each skips the jobs that the other has run."
                         + " To keep this table, set fencing.runtime.lease-table=" + table + "."
                         + " To change tables, stop all instances first, and then name the service's own schema in that property.");

@@ -2,22 +2,20 @@ package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.spring.FencedJobPostProcessor;
 import dev.fencing.runtime.spring.FencedJobs;
+import dev.fencing.runtime.spring.InternalAccess;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quartz.Job;
 import org.quartz.JobDetail;
-import org.quartz.JobExecutionException;
 import org.quartz.JobKey;
 import org.quartz.Scheduler;
 import org.quartz.SchedulerException;
 import org.quartz.impl.matchers.GroupMatcher;
-import org.springframework.aop.framework.autoproxy.AbstractAutoProxyCreator;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanInitializationException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -26,7 +24,6 @@ import org.springframework.beans.factory.config.InstantiationAwareBeanPostProces
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.objenesis.SpringObjenesis;
 
 /**
  * Checks the Quartz jobs that have a {@code @FencedJob} as beans are checked, before their scheduler starts. Quartz
@@ -90,20 +87,15 @@ final class QuartzJobCheck implements SmartInitializingSingleton {
         return beans.getBeanProvider(RuntimeStart.class).stream().findAny().flatMap(RuntimeStart::unexpectedFailure);
     }
 
-    /** Proxies an object whose constructor has not run, because only a firing may create the user's job. */
     private Optional<Exception> problemOf(Class<?> type) {
         try {
-            Object job = new SpringObjenesis().newInstance(type);
-            for (AbstractAutoProxyCreator creator : beans.getBeanProvider(AbstractAutoProxyCreator.class)) {
-                job = Objects.requireNonNull(creator.postProcessAfterInitialization(job, type.getName()));
-            }
-            beans.getBean(FencedJobPostProcessor.class.getName(), FencedJobPostProcessor.class)
-                    .postProcessAfterInitialization(job, type.getName());
+            InternalAccess.check(
+                    beans.getBean(FencedJobPostProcessor.class.getName(), FencedJobPostProcessor.class), type);
             return Optional.empty();
         } catch (RuntimeException e) {
             return Optional.of(e);
         } catch (LinkageError e) {
-            return Optional.of(new IllegalStateException("Its class cannot be initialized: " + e, e));
+            return Optional.of(new IllegalStateException("A class that it needs cannot be loaded: " + e, e));
         }
     }
 
@@ -134,7 +126,9 @@ final class QuartzJobCheck implements SmartInitializingSingleton {
     private static boolean has(Scheduler scheduler, Class<?> job) throws SchedulerException {
         for (JobKey key : scheduler.getJobKeys(GroupMatcher.anyJobGroup())) {
             JobDetail detail = scheduler.getJobDetail(key);
-            if (detail != null && job.equals(detail.getJobClass())) {
+            if (detail != null
+                    && job.equals(detail.getJobClass())
+                    && !scheduler.getTriggersOfJob(key).isEmpty()) {
                 return true;
             }
         }
@@ -158,7 +152,8 @@ final class QuartzJobCheck implements SmartInitializingSingleton {
             // A missing property may have been added since the start.
             return problemOf(job)
                     .<Job>map(problem -> run -> {
-                        throw new JobExecutionException(problem);
+                        // Quartz logs a JobExecutionException only as information.
+                        throw new IllegalStateException("The Quartz job " + job.getName() + " cannot run.", problem);
                     })
                     .orElse(null);
         }

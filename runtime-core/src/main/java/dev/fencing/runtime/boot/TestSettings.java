@@ -20,8 +20,9 @@ final class TestSettings {
 
     private static final String ALLOW_FIXTURES = "fencing.test.allow-fixtures";
 
-    /** Where Maven and Gradle put the files of {@code src/test/resources}. Neither packages these folders. */
-    private static final List<String> TEST_OUTPUT = List.of("test-classes", "build/resources/test");
+    /** Where Maven, Gradle and IntelliJ put the files of {@code src/test/resources}. None packages these folders. */
+    private static final List<String> TEST_OUTPUT =
+            List.of("test-classes", "build/resources/test", "out/test/resources");
 
     private TestSettings() {}
 

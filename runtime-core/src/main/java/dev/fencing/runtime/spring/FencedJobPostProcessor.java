@@ -168,21 +168,39 @@ public final class FencedJobPostProcessor
         JobProxy proxy = namingMethodOnFailure(annotated.iterator().next(), () -> JobProxy.of(bean));
         Map<Method, BeanJob> methods = new HashMap<>();
         for (Method method : annotated) {
-            JobMethod job = namingMethodOnFailure(
-                    method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type)));
-            for (String referenced : job.name().beans()) {
-                if (!beans.containsBean(referenced)) {
-                    throw invalid(method, "Its name refers to the bean " + referenced + ", which does not exist.");
-                }
-            }
-            if (checked.add(method)) {
-                JobWarnings.log(job);
-                ManualAcknowledgement.warnOf(job);
-            }
+            JobMethod job = read(method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type)));
             methods.put(method, new BeanJob(name, bean, job, jobs::obtain, application::obtain));
         }
         proxy.add(new JobInterceptor(type, methods, beans, recovery, this::joinsTestTransaction));
         return proxy.bean();
+    }
+
+    /**
+     * Makes the checks of {@link #fence} without an object, because the class's static initializer may have to run
+     * later.
+     */
+    void check(Class<?> type) {
+        for (Method method : JobMethods.of(type)) {
+            Optional<String> problem = JobSignature.problem(method, null, type, lifecycleMethods(type.getName(), type));
+            if (problem.isPresent()) {
+                throw invalid(method, problem.get());
+            }
+            read(method, () -> JobMethod.of(method, this::resolve, JobProxy.transactionAhead(method, type)));
+        }
+    }
+
+    private JobMethod read(Method method, Supplier<JobMethod> settings) {
+        JobMethod job = namingMethodOnFailure(method, settings);
+        for (String referenced : job.name().beans()) {
+            if (!beans.containsBean(referenced)) {
+                throw invalid(method, "Its name refers to the bean " + referenced + ", which does not exist.");
+            }
+        }
+        if (checked.add(method)) {
+            JobWarnings.log(job);
+            ManualAcknowledgement.warnOf(job);
+        }
+        return job;
     }
 
     /**

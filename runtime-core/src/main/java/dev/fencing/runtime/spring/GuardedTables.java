@@ -28,12 +28,12 @@ final class GuardedTables {
     /** A table whose declaration is not found may have guards. */
     static boolean mayBeWrittenBy(Class<?> writer, @Nullable BeanDefinitionRegistry beans) {
         try {
-            Set<String> tables =
-                    NonJobMethods.tables(writer).map(GuardedTables::key).collect(Collectors.toCollection(HashSet::new));
+            Set<String> tables = NonJobMethods.tables(writer).collect(Collectors.toCollection(HashSet::new));
             String pattern = "classpath*:" + applicationPackage(writer, beans).replace('.', '/') + "/**/*.class";
             for (Resource file :
                     new PathMatchingResourcePatternResolver(writer.getClassLoader()).getResources(pattern)) {
-                admittingRequests(new ClassReader(file.getContentAsByteArray())).forEach(tables::remove);
+                admittingRequests(new ClassReader(file.getContentAsByteArray()))
+                        .forEach(open -> tables.removeIf(table -> areSame(table, open)));
             }
             return !tables.isEmpty();
         } catch (IOException | IllegalArgumentException unreadable) {
@@ -66,8 +66,13 @@ final class GuardedTables {
                 .orElse(ClassUtils.getShortName(file.getClassName().replace('/', '.')));
         return annotations.stream()
                 .filter(each -> each.type().equals(FENCED_TABLE) && each.isTrue("requestsMayWrite"))
-                .map(table -> key(table.values("value").stream().findFirst().orElse(mapped)))
+                .map(table -> table.values("value").stream().findFirst().orElse(mapped))
                 .toList();
+    }
+
+    private static boolean areSame(String one, String other) {
+        boolean haveSchemas = one.contains(".") && other.contains(".");
+        return haveSchemas ? one.equalsIgnoreCase(other) : key(one).equals(key(other));
     }
 
     /** Leaves out the schema, and what naming strategies change. */

@@ -11,6 +11,7 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
@@ -40,13 +41,33 @@ record JobProxy(Object bean, Advised advised) {
             }
             return new JobProxy(bean, layer);
         }
-        if (!Proxies.canSubclassJob(bean.getClass())) {
+        requireSubclass(bean.getClass());
+        Advised proxy = Proxies.subclass(bean);
+        return new JobProxy(proxy, proxy);
+    }
+
+    /**
+     * Returns what {@code @Transactional} declares for a method of a class that has no object yet.
+     *
+     * @throws IllegalArgumentException if such an object can get no proxy
+     */
+    static TransactionDefinition transactionAhead(Method method, Class<?> type) {
+        TransactionDefinition declared =
+                new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method, type);
+        if (declared != null) {
+            // Spring then makes the proxy, and may need only the interfaces.
+            return declared;
+        }
+        requireSubclass(type);
+        return TransactionDefinition.withDefaults();
+    }
+
+    private static void requireSubclass(Class<?> type) {
+        if (!Proxies.canSubclassJob(type)) {
             throw new IllegalArgumentException(
                     "A proxy cannot extend a record, or a class that is final or sealed, has a final"
                             + " method or has only private constructors. Change the class, or move the method to another bean.");
         }
-        Advised proxy = Proxies.subclass(bean);
-        return new JobProxy(proxy, proxy);
     }
 
     static boolean hasJobAdvice(Object bean) {

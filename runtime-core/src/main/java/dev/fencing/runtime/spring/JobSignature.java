@@ -12,6 +12,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -47,7 +48,7 @@ final class JobSignature {
      *
      * @param lifecycleMethods the names of the bean's init and destroy methods
      */
-    static Optional<String> problem(Method method, Object bean, Class<?> type, Set<String> lifecycleMethods) {
+    static Optional<String> problem(Method method, @Nullable Object bean, Class<?> type, Set<String> lifecycleMethods) {
         int modifiers = method.getModifiers();
         int forbidden = modifiers & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL);
         if (forbidden != 0 && !Proxy.isProxyClass(type)) {

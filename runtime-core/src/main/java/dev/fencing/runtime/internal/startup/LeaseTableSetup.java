@@ -58,6 +58,29 @@ public record LeaseTableSetup(DataSource dataSource) {
                 connection -> find(connection, table, migrationSchemas, name -> mayUpdate(connection, name)));
     }
 
+    /**
+     * Returns a table's name with the schema in which PostgreSQL's search path finds it, unless that is a schema of the
+     * service. Other databases have no such path.
+     *
+     * @param ownSchemas empty for the first schema of the path
+     */
+    public Optional<String> foundOutside(String table, List<String> ownSchemas) throws SQLException {
+        return OwnWork.inOwnStatement(dataSource, connection -> {
+            if (table.contains(".") || !(Dialect.of(connection) instanceof PostgreSql)) {
+                return Optional.empty();
+            }
+            List<String> schemas = schemasWith(connection, table);
+            Optional<String> reached = Jdbc.texts(connection, "SELECT unnest(current_schemas(false))").stream()
+                    .filter(schemas::contains)
+                    .findFirst();
+            List<String> own = ownSchemas.isEmpty() ? List.of(String.valueOf(connection.getSchema())) : ownSchemas;
+            if (reached.isEmpty() || firstOf(own, List.of(reached.get())).isPresent()) {
+                return Optional.empty();
+            }
+            return Optional.of(qualified(connection, reached.get(), table));
+        });
+    }
+
     /** Returns a finding for each kind of write that the database user may not make. No row is changed. */
     public List<StartupFinding> checkWrites(String table) throws SQLException {
         return OwnWork.inOwnStatement(dataSource, connection -> checkWrites(connection, table));
