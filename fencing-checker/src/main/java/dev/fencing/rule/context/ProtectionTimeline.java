@@ -102,7 +102,11 @@ public final class ProtectionTimeline {
         return timeline;
     }
 
-    /** @param leaseTable empty if the lease table is to postpone nothing */
+    /**
+     * Returns the timeline of a list of migrations.
+     *
+     * @param leaseTable empty if the lease table is to postpone nothing
+     */
     public static ProtectionTimeline forHistory(
             DeclaredTables tables,
             List<Migration> migrations,
