@@ -23,7 +23,6 @@ public record SurveyedJob(
         List<String> distant,
         List<String> effects,
         List<String> starts,
-
         List<String> unclear) {
 
     /** What keeps two runs of the job apart today. */

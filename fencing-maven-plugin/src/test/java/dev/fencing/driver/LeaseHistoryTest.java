@@ -152,13 +152,16 @@ class LeaseHistoryTest extends MigratedProject {
     }
 
     @Test
-    void anExpiredAllowanceCountsOnlyInALaterMigration() throws IOException {
-        String expired = "-- fencing:allow account until 2020-01-01 because no job runs yet\n" + WRITE;
-        resource("db/migration/V2__fill.sql", expired);
+    void anExpiredAllowanceBesideAnOldWriteHidesNoOtherError() throws IOException {
+        tables = "stock";
+        resource("db/migration/V1__init.sql", CREATE + "CREATE TABLE stock (sku INT, writer_epoch BIGINT NOT NULL);");
+        resource(
+                "db/migration/V2__fill.sql",
+                WRITE + "-- fencing:allow stock until 2020-01-01 because no job runs yet\n"
+                        + "ALTER TABLE stock DROP COLUMN writer_epoch;");
         resource("db/migration/V3__leases.sql", LEASES);
-        resource("db/migration/V4__later.sql", expired);
 
-        assertThat(findings(project())).singleElement().asString().contains("V4__later.sql", "InvalidAllowance");
+        assertThat(findings(project())).singleElement().asString().contains("V2__fill.sql", "InvalidAllowance");
     }
 
     private void baseline() {

@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
  * <p>Protection starts at the end of the migration that adds the epoch column. For a table that is declared without an
  * epoch column, it starts with the migration that installs its guards, or else at the end of the one that creates it.
  * With {@code requestsMayWrite}, it starts no earlier than the migration that creates the lease table. If there is no
- * such migration, the table is protected from the start. {@link #isProtectedDuring} alone decides whether a migration
- * is old.
+ * such migration, the table is protected from the start. {@link #isProtectedDuring} decides whether a migration is old,
+ * and {@link #isProtected} whether a statement is.
  */
 public final class ProtectionTimeline {
 

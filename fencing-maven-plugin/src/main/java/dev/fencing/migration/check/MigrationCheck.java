@@ -134,7 +134,7 @@ public final class MigrationCheck {
         }
         // The Java analysis reports the DDL in Java migrations itself.
         return Results.filter(
-                withoutOldAllowances(results.merged()),
+                results.merged(),
                 finding -> !finding.path().endsWith(".java") || finding.rule() == Rule.EpochColumnMissing);
     }
 
@@ -188,7 +188,7 @@ public final class MigrationCheck {
                         .ifPresent(start -> sites.add(site.old(start.name())));
             }
         }
-        return withoutOldAllowances(new CheckResult(findings, sites));
+        return new CheckResult(findings, sites);
     }
 
     /** Returns the migration that starts each table's protection, if one does. */
@@ -241,23 +241,6 @@ public final class MigrationCheck {
                                         + finding.table().map(" to "::concat).orElse("") + " may not be old. "
                                         + why.reason(),
                                 why.remedy()));
-    }
-
-    /** An allowance that has expired, in a file whose writes are all old, can neither be renewed nor do any harm. */
-    private CheckResult withoutOldAllowances(CheckResult result) {
-        if (leaseTable.isEmpty()) {
-            return result;
-        }
-        Map<String, Boolean> isOld = new HashMap<>();
-        result.sites()
-                .forEach(site -> isOld.merge(site.path(), site.status() == WriteSite.Status.OLD, Boolean::logicalAnd));
-        return new CheckResult(
-                result.findings().stream()
-                        .map(each -> each.rule() == Rule.InvalidAllowance && isOld.getOrDefault(each.path(), false)
-                                ? each.ofKind(FaultKind.OLD_WRITE)
-                                : each)
-                        .toList(),
-                result.sites());
     }
 
     private static Optional<Finding> hidden(Finding old) {
