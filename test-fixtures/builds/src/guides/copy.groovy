@@ -1,4 +1,4 @@
-// Copies the code blocks of a guide into an empty Boot project, as a reader would. It adds only the imports.
+// Copies the code blocks of a guide into an empty Boot project, as a reader would. It adds only imports that a guide leaves out.
 
 def blocks = { String page, String heading, String language ->
     def section = new File(docs, page + '.md').getText('UTF-8').split(/(?m)^## /).find { it.startsWith(heading) }
@@ -25,9 +25,14 @@ def writeJava = { String sourceSet, String code ->
 }
 
 def hasOwnClaims = basedir.name in ['claim-tables', 'takeover-test']
-def setUp = hasOwnClaims
-        ? blocks('claim-tables', '1. ', 'xml') + blocks('getting-started', '1. ', 'xml').findAll { it.contains('<goal>') }
-        : blocks('getting-started', '1. ', 'xml')
+def build = blocks('getting-started', 'Set up', 'xml')
+def errorProne = blocks('javac', 'Setup', 'xml').take(1)
+def setUp = build + errorProne
+if (basedir.name == 'readme') {
+    setUp = blocks('../README', 'Fence a Spring job', 'xml')
+} else if (hasOwnClaims) {
+    setUp = blocks('claim-tables', '1. ', 'xml') + build.findAll { it.contains('<goal>') }
+}
 if (basedir.name == 'takeover-test') {
     setUp += blocks('takeover-test', '# ', 'xml')
 }
@@ -36,21 +41,30 @@ def pom = new File(basedir, 'pom.xml')
 pom.text = pom.text
         .replace('</dependencies>', setUp.findAll { it.startsWith('<dependency>') }.join() + '</dependencies>')
         .replace('</plugins>', setUp.findAll { it.startsWith('<plugin>') }.join() + '</plugins>')
-write('.mvn/jvm.config', blocks('getting-started', '1. ', '').join())
+if (setUp.containsAll(errorProne)) {
+    write('.mvn/jvm.config', blocks('javac', 'Setup', '').join())
+}
 if (hasOwnClaims) {
     imports.removeAll { it.startsWith('dev.fencing.runtime') }
     imports += ['org.springframework.jdbc.core.simple.JdbcClient']
+} else {
+    // These pages show all their imports.
+    imports.clear()
+    testImports.clear()
 }
 writeJava('main', '@org.springframework.boot.autoconfigure.SpringBootApplication\npublic class Shop {}')
 
-if (basedir.name == 'getting-started') {
-    // This page gives its own imports.
-    imports.clear()
-    (1..2).each { write("src/main/resources/db/migration/V${it}__step.sql", blocks('getting-started', "${it + 1}. ", 'sql').join()) }
-    def mended = blocks('getting-started', '3. ', 'java').join()
-    blocks('getting-started', '2. ', 'java').each { writeJava('main', it.replaceFirst(/(?s)@Modifying.*;/, mended)) }
-    blocks('getting-started', '4. ', 'java').each { writeJava('main', it) }
-    write('src/main/resources/application.properties', blocks('getting-started', '4. ', 'properties').join())
+if (basedir.name == 'readme') {
+    write('src/main/resources/db/migration/V1__shop.sql', blocks('../README', 'Fence a Spring job', 'sql').join())
+    def (job, test) = blocks('../README', 'Fence a Spring job', 'java')
+    writeJava('main', job)
+    writeJava('test', test)
+} else if (basedir.name == 'job-per-row') {
+    (1..2).each { write("src/main/resources/db/migration/V${it}__step.sql", blocks('job-per-row', "${it}. ", 'sql').join()) }
+    def mended = blocks('job-per-row', '2. ', 'java').join()
+    blocks('job-per-row', '1. ', 'java').each { writeJava('main', it.replaceFirst(/(?s)@Modifying.*;/, mended)) }
+    blocks('job-per-row', '3. ', 'java').each { writeJava('main', it) }
+    write('src/main/resources/application.properties', blocks('job-per-row', '3. ', 'properties').join())
     def phase = (new File(docs, 'getting-started.md').getText('UTF-8') =~ /`(<phase>.*?)`/)[0][1]
     pom.text = pom.text.replace('<goals>', phase + '<goals>')
 } else if (basedir.name == 'takeover-test') {

@@ -30,6 +30,7 @@ public final class HelpPage {
             "guards",
             "inputs",
             "javac",
+            "job-per-row",
             "job-queue",
             "jpa",
             "limits",
@@ -48,8 +49,10 @@ public final class HelpPage {
             "runtime",
             "scheduled-jobs",
             "spring",
+            "supported-versions",
             "survey",
             "takeover-test",
+            "troubleshooting",
             "upgrading");
 
     /** Released page names, and the guide that has taken in each page. */

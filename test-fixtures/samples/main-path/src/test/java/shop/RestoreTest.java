@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class RestoreTest {
     /** It leaves out StockWorker, which makes a startup check of its own. */
     @EnableAutoConfiguration
-    static class GettingStarted {}
+    static class JobPerRow {}
 
     @Test
     void theLogNamesACounterThatIsBehindRestoredRows(CapturedOutput log) throws IOException {
@@ -24,7 +24,7 @@ class RestoreTest {
             Flyway.configure().dataSource(server.getPostgresDatabase()).load().migrate();
             new JdbcTemplate(server.getPostgresDatabase()).update("UPDATE inventory SET writer_epoch = 9000000");
 
-            new SpringApplicationBuilder(GettingStarted.class, Recount.class, Warehouse.class)
+            new SpringApplicationBuilder(JobPerRow.class, Recount.class, Warehouse.class)
                     .run("--spring.datasource.url=" + server.getJdbcUrl("postgres", "postgres"),
                             "--fencing.test.allow-fixtures=false", "--fencing.runtime.ignored-findings=ForgetfulCommits")
                     .close();
