@@ -11,20 +11,18 @@ def write = { String path, String text ->
     file.parentFile.mkdirs()
     file.setText(text, 'UTF-8')
 }
-def imports = '''
-    dev.fencing.annotations.* dev.fencing.runtime.* dev.fencing.runtime.spring.* java.sql.SQLException java.time.Duration java.util.*
-    javax.sql.DataSource org.springframework.beans.factory.annotation.Autowired org.springframework.jdbc.core.JdbcTemplate
-    org.springframework.scheduling.annotation.* org.springframework.stereotype.* org.springframework.transaction.PlatformTransactionManager
+def hasOwnClaims = basedir.name in ['claim-tables', 'takeover-test']
+// The pages on claim tables show the imports of their first example only.
+def imports = !hasOwnClaims ? [] : '''
+    dev.fencing.annotations.* java.util.* org.springframework.beans.factory.annotation.Autowired
+    org.springframework.jdbc.core.simple.JdbcClient org.springframework.scheduling.annotation.* org.springframework.stereotype.*
     org.springframework.transaction.annotation.Transactional'''.tokenize()
-def testImports = ['static org.assertj.core.api.Assertions.*', 'static org.junit.jupiter.api.Assertions.*', 'org.junit.jupiter.api.*',
-        'dev.fencing.runtime.testing.TestClaims', 'org.springframework.boot.test.context.SpringBootTest']
 def writeJava = { String sourceSet, String code ->
     def name = (code =~ /(?m)^(?:public )?(?:class|interface) (\w+)/)[0][1]
-    def header = (sourceSet == 'test' ? imports + testImports : imports).collect { "import $it;\n" }.join()
+    def header = (sourceSet == 'test' ? [] : imports).collect { "import $it;\n" }.join()
     write("src/$sourceSet/java/shop/${name}.java", "package shop;\n$header$code")
 }
 
-def hasOwnClaims = basedir.name in ['claim-tables', 'takeover-test']
 def build = blocks('getting-started', 'Set up', 'xml')
 def errorProne = blocks('javac', 'Setup', 'xml').take(1)
 def setUp = build + errorProne
@@ -43,14 +41,6 @@ pom.text = pom.text
         .replace('</plugins>', setUp.findAll { it.startsWith('<plugin>') }.join() + '</plugins>')
 if (setUp.containsAll(errorProne)) {
     write('.mvn/jvm.config', blocks('javac', 'Setup', '').join())
-}
-if (hasOwnClaims) {
-    imports.removeAll { it.startsWith('dev.fencing.runtime') }
-    imports += ['org.springframework.jdbc.core.simple.JdbcClient']
-} else {
-    // These pages show all their imports.
-    imports.clear()
-    testImports.clear()
 }
 writeJava('main', '@org.springframework.boot.autoconfigure.SpringBootApplication\npublic class Shop {}')
 
@@ -71,8 +61,6 @@ if (basedir.name == 'readme') {
     imports += '''
         jakarta.persistence.* java.time.Instant org.springframework.data.jpa.repository.*
         org.springframework.data.jpa.repository.Query'''.tokenize()
-    testImports.remove('dev.fencing.runtime.testing.TestClaims')
-    testImports += ['dev.fencing.testing.*', 'static org.mockito.Mockito.*', 'org.springframework.test.context.bean.override.mockito.MockitoBean']
     // The guide's worker records no failure, so it gets a path that does.
     def work = 'long total = prices.total(job.id);'
     def service = (new File(docs, 'claim-tables.md').getText('UTF-8') =~ /(?ms)^```java\n(.*?)^```/).collect { it[1] }.join()
