@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnlockedRead}. */
 @BugPattern(
-        summary = "A fenced write stores a value from a read that neither locked nor stamped the row",
+        summary = "A fenced write stores a value from a read that did not lock the row",
         severity = WARNING,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnlockedRead.md")

@@ -28,7 +28,7 @@ public enum Rule {
     UnmediatedEffect(Severity.OFF, "An external side effect has no idempotency key or precondition"),
     UnreadInput(Severity.WARNING, "A file, or a part of one, may write and was not analysed"),
     UnverifiableEpoch(Severity.WARNING, "The origin of a bound epoch cannot be determined"),
-    UnlockedRead(Severity.WARNING, "A fenced write stores a value from a read that neither locked nor stamped the row"),
+    UnlockedRead(Severity.WARNING, "A fenced write stores a value from a read that did not lock the row"),
     BrokenGuard(Severity.WARNING, "A guard is missing, disabled or changed, in a live database or by a migration"),
     NonTransactionalTable(Severity.WARNING, "A declared table in a live database has an engine that cannot roll back"),
     JobInTransaction(Severity.WARNING, "A job starts inside another transaction, and therefore throws"),
