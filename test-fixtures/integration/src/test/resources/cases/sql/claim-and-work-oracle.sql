@@ -1,6 +1,7 @@
 -- dialect: oracle
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 3
 
 CREATE OR REPLACE PROCEDURE work_once (p_id NUMBER) AS
   v_epoch NUMBER;

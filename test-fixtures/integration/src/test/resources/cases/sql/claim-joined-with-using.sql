@@ -1,6 +1,7 @@
 -- dialect: mysql
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 1
 
 -- USING (id) joins the locked rows as ON due.id = jobs.id does.
 -- expect: none

@@ -1,6 +1,7 @@
 -- dialect: mysql
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 3
 
 UPDATE jobs SET status = 'claimed', lease_epoch = (@epoch := lease_epoch + 1) WHERE status = 'pending' LIMIT 1;
 

@@ -1,6 +1,7 @@
 -- dialect: postgresql
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status:claimed:lease_expires_at:id,mails:lease_epoch:status:claimed:lease_expires_at:id
+-- writes: 6
 
 SELECT id, lease_epoch FROM jobs WHERE status = 'pending';
 

@@ -1,6 +1,7 @@
 -- dialect: postgresql
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status:RUNNING:lease_expires_at:id
+-- writes: 11
 
 UPDATE jobs SET status = 'RUNNING', lease_epoch = lease_epoch + 1, lease_expires_at = now() + interval '1 minute'
  WHERE id = :id AND status = 'PENDING';

@@ -1,6 +1,7 @@
 -- dialect: mysql
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 2
 
 SET @now = NOW(6);
 UPDATE jobs SET status = 'pending', worker = NULL WHERE status = 'claimed' AND lease_expires_at < @now;

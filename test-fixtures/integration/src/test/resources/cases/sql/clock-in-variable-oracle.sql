@@ -1,6 +1,7 @@
 -- dialect: oracle
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 1
 
 CREATE OR REPLACE PROCEDURE reap IS
   v_now TIMESTAMP := SYSTIMESTAMP;

@@ -1,6 +1,7 @@
 -- dialect: postgresql
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 4
 
 CREATE FUNCTION reap() RETURNS void LANGUAGE plpgsql AS $$
 DECLARE

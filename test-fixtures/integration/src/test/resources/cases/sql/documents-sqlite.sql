@@ -1,6 +1,7 @@
 -- dialect: sqlite
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 4
 
 UPDATE jobs SET status = 'done'
   FROM json_each(:rows) AS d

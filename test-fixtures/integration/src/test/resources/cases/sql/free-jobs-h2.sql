@@ -1,6 +1,7 @@
 -- dialect: h2
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 4
 
 UPDATE jobs SET status = 'claimed', lease_epoch = lease_epoch + 1 WHERE id IN (SELECT id FROM jobs WHERE status = 'pending' ORDER BY run_at FETCH FIRST 1 ROWS ONLY FOR UPDATE) AND status = 'pending';
 

@@ -1,6 +1,7 @@
 -- dialect: oracle
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 7
 
 UPDATE jobs SET status = 'pending' WHERE status = 'claimed' AND lease_expires_at < SYSTIMESTAMP - NUMTODSINTERVAL(:grace, 'SECOND');
 UPDATE jobs SET status = 'pending' WHERE status = 'claimed' AND lease_expires_at < SYSDATE - 5/1440;

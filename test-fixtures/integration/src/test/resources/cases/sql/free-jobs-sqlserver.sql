@@ -1,6 +1,7 @@
 -- dialect: sqlserver
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 5
 
 UPDATE jobs SET status = 'pending' WHERE status = 'claimed' AND lease_expires_at < DATEADD(minute, -5, GETUTCDATE());
 

@@ -1,5 +1,6 @@
 -- dialect: mysql
 -- tables: orders:writer_epoch:STRICT,stock:writer_epoch:STRICT
+-- writes: 0
 
 UPDATE customer c LEFT JOIN orders o ON o.customer_id = c.id SET c.active = 0 WHERE o.id IS NULL;
 

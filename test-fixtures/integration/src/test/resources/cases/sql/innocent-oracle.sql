@@ -1,5 +1,6 @@
 -- dialect: oracle
 -- tables: orders:writer_epoch:STRICT,stock:writer_epoch:STRICT
+-- writes: 0
 
 REM DELETE FROM orders;
 PROMPT UPDATE orders SET a = 1;

@@ -1,6 +1,7 @@
 -- dialect: postgresql
 -- tables: orders:writer_epoch:STRICT,stock:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 0
 
 SELECT o.id, o."update", (o.data ->> 'delete')::boolean FROM orders o WHERE o.note ILIKE '%update orders%';
 

@@ -1,5 +1,6 @@
 -- dialect: sqlite
 -- tables: orders:writer_epoch:STRICT
+-- writes: 0
 
 .headers on
 .import --csv customers.csv customer

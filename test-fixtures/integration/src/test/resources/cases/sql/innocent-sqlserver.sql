@@ -1,5 +1,6 @@
 -- dialect: sqlserver
 -- tables: Orders:WriterEpoch:STRICT,Stock:WriterEpoch:STRICT
+-- writes: 0
 
 UPDATE c SET c.OrderCount = o.N FROM dbo.Customer c JOIN (SELECT CustomerId, COUNT(*) N FROM dbo.Orders GROUP BY CustomerId) o ON o.CustomerId = c.Id
 GO

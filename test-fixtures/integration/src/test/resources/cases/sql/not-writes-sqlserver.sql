@@ -1,5 +1,6 @@
 -- dialect: sqlserver
 -- tables: inventory:writer_epoch:STRICT
+-- writes: 0
 
 IF UPDATE(quantity) PRINT 'inventory was updated';
 

@@ -1,5 +1,6 @@
 -- dialect: postgresql
 -- tables: inventory:writer_epoch:STRICT
+-- writes: 0
 
 -- Statements that speak of the table beside a write verb and write no row of it.
 CREATE POLICY own_rows ON inventory FOR UPDATE USING (owner = current_user);

@@ -1,5 +1,6 @@
 -- dialect: mysql
 -- tables: inventory:writer_epoch:STRICT
+-- writes: 2
 
 -- expect in a script: UnfencedInsert
 # Also where FROM DUAL might be Oracle's: update inventory set quantity = 0

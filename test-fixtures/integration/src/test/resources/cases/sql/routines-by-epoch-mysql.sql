@@ -1,6 +1,7 @@
 -- dialect: mysql
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 2
 
 DELIMITER ;;
 CREATE DEFINER=`shop`@`localhost` PROCEDURE `take`(IN `p_sku` varchar(40), IN `p_epoch` bigint unsigned)

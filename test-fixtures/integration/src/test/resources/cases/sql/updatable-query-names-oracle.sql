@@ -1,5 +1,6 @@
 -- dialect: oracle
 -- tables: inventory:writer_epoch:STRICT
+-- writes: 6
 
 UPDATE (SELECT i.quantity, i.writer_epoch FROM inventory i WHERE i.writer_epoch < :epoch) u
    SET u.quantity = 1, u.writer_epoch = :epoch;

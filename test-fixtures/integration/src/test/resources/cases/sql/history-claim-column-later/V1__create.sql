@@ -1,6 +1,7 @@
 -- dialect: postgresql
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
+-- writes: 0
 
 -- expect: none
 CREATE TABLE jobs (id bigint PRIMARY KEY, status text NOT NULL, lease_expires_at timestamptz);
