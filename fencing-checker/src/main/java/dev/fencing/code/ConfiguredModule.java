@@ -6,7 +6,7 @@ import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.execution.RuntimePresence;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Libraries;
-import dev.fencing.code.models.mapping.NameFacts;
+import dev.fencing.code.mapping.NameFacts;
 import dev.fencing.code.paths.DynamicPools;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ModuleGraph;

@@ -1,8 +1,8 @@
 package dev.fencing.code;
 
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.commit.goals.TransactionProofs;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.rule.check.UpdateCountRules;

@@ -2,8 +2,8 @@ package dev.fencing.code.calls;
 
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.resolve.CallIndex;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.MemberPositions;

@@ -2,7 +2,7 @@ package dev.fencing.code.calls;
 
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;

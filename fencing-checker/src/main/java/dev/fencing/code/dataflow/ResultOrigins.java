@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.models.mapping.Converters;
+import dev.fencing.code.mapping.Converters;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;

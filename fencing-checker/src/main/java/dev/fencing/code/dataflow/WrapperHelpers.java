@@ -2,7 +2,7 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;

@@ -1,11 +1,11 @@
 package dev.fencing.code.declarations;
 
-import dev.fencing.code.models.mapping.ClassMappings;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.models.mapping.EntityTables;
-import dev.fencing.code.models.mapping.NameFacts;
-import dev.fencing.code.models.mapping.PrimaryNames;
+import dev.fencing.code.mapping.ClassMappings;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.Entities.Entity;
+import dev.fencing.code.mapping.EntityTables;
+import dev.fencing.code.mapping.NameFacts;
+import dev.fencing.code.mapping.PrimaryNames;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;

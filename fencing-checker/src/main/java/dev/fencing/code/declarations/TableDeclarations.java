@@ -1,9 +1,9 @@
 package dev.fencing.code.declarations;
 
-import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.models.mapping.ClassMappings;
-import dev.fencing.code.models.mapping.EntityTables;
-import dev.fencing.code.models.mapping.PrimaryNames;
+import dev.fencing.code.mapping.Attribute;
+import dev.fencing.code.mapping.ClassMappings;
+import dev.fencing.code.mapping.EntityTables;
+import dev.fencing.code.mapping.PrimaryNames;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;

@@ -2,8 +2,8 @@ package dev.fencing.code.entity;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.library.Containers;
-import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Attribute;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;

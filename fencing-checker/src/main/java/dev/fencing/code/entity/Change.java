@@ -1,6 +1,6 @@
 package dev.fencing.code.entity;
 
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import java.util.Optional;
 
 /**

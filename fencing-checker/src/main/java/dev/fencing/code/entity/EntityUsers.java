@@ -4,7 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.mapping.FencedEntities;
 import dev.fencing.code.resolve.CallIndex;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;

@@ -1,8 +1,8 @@
 package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Attribute;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;

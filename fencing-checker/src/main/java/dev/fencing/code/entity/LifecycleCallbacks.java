@@ -2,9 +2,9 @@ package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.mapping.Attribute;
+import dev.fencing.code.mapping.Entities.Entity;
+import dev.fencing.code.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -8,7 +8,7 @@ import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;

@@ -2,7 +2,7 @@ package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -3,7 +3,7 @@ package dev.fencing.code.execution;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;

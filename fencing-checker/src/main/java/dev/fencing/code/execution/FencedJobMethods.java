@@ -2,7 +2,7 @@ package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Trees;

@@ -9,7 +9,7 @@ import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.mapping.SqlProviders;
 import dev.fencing.code.resolve.Delegates;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;

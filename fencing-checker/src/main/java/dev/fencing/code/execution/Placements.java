@@ -9,7 +9,7 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Exposed;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;

@@ -5,7 +5,7 @@ import dev.fencing.code.calls.EpochRequirements;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -4,7 +4,7 @@ import dev.fencing.code.library.EntityLocking;
 import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.TransactionSettings;
 import dev.fencing.code.library.Transactions;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;

@@ -222,11 +222,6 @@ public final class Jooq {
 
     private Jooq() {}
 
-    /** Whether no other library has a method of this name, so that it identifies a context of unknown type. */
-    public static boolean identifiesContext(String method) {
-        return Set.of("loadInto", "mergeInto", "batchStore").contains(method);
-    }
-
     /** Whether an import is of jOOQ, or of a class that it generates. */
     public static boolean isImport(String name) {
         return name.startsWith("org.jooq") || isGenerated(name);

@@ -155,6 +155,11 @@ public final class LibraryTypes {
         return Jooq.isImport(type);
     }
 
+    /** Whether an annotation names a method that returns the SQL. */
+    public static boolean isSqlProvider(String annotation) {
+        return MyBatis.isProvider(annotation);
+    }
+
     public static boolean isMutableCondition(String type) {
         return type.equals(QueryDsl.BUILDER);
     }

@@ -1,6 +1,6 @@
 package dev.fencing.code.mappers;
 
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.Bindings;

@@ -1,8 +1,8 @@
 package dev.fencing.code.mappers;
 
 import dev.fencing.code.checks.entities.EntityCheck;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;

@@ -2,10 +2,10 @@ package dev.fencing.code.mappers;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.BoundTickets;
-import dev.fencing.code.checks.file.StatementParameters;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.paths.JobConnections;
+import dev.fencing.code.queries.StatementParameters;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -2,7 +2,7 @@ package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.library.Match;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;

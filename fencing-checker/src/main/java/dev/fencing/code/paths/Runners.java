@@ -6,7 +6,7 @@ import dev.fencing.code.execution.Components;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Conventions;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;

@@ -5,7 +5,7 @@ import dev.fencing.code.execution.BeanMethods;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Match;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;

@@ -7,7 +7,7 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Links.Link;
 import dev.fencing.code.execution.Receivers;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;

@@ -1,7 +1,7 @@
 package dev.fencing.code.state;
 
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.mapping.SqlProviders;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;

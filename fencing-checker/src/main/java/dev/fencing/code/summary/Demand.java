@@ -2,7 +2,7 @@ package dev.fencing.code.summary;
 
 import dev.fencing.code.calls.ClaimImplementations;
 import dev.fencing.code.library.Libraries;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.MemberPositions;
 import dev.fencing.code.resolve.ProgramIndex;

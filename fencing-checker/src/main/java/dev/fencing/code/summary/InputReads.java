@@ -5,7 +5,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.models.mapping.Converters;
+import dev.fencing.code.mapping.Converters;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.CallSite;

@@ -1,7 +1,7 @@
 package dev.fencing.code.summary;
 
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.SourceFile;

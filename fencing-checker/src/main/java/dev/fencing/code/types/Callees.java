@@ -6,7 +6,7 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.NonSqlMethods;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.mapping.StoredRecords;
 import dev.fencing.code.resolve.Delegates;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Member;

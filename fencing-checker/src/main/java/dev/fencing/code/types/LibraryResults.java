@@ -6,7 +6,8 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.library.UpdatableRecords;
+import dev.fencing.code.mapping.StoredRecords;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
@@ -92,7 +93,7 @@ record LibraryResults(BodyTypes types) {
                 : types.type(call.arguments().get(0));
         Optional<StaticType> special = generatedRecord(call)
                 .or(() -> call.arguments().isEmpty() ? byName(call, name) : Optional.empty())
-                .or(() -> StoredRecords.returnsSame(name) && StoredRecords.isOne(receiver.name(), types.module)
+                .or(() -> UpdatableRecords.returnsSame(name) && StoredRecords.isOne(receiver.name(), types.module)
                         ? Optional.of(receiver)
                         : Optional.empty())
                 .or(() -> new Repositories(types.module)

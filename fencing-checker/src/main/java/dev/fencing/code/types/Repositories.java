@@ -3,7 +3,7 @@ package dev.fencing.code.types;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Delegates;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -4,8 +4,9 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.library.UpdatableRecords;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.StoredRecords;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
@@ -27,16 +28,16 @@ record UntypedCalls(BodyTypes types) {
             return List.of();
         }
         if (call.arguments().isEmpty()) {
-            List<Operation> writes = Libraries.ALL.operations(StoredRecords.ANY, call.name());
+            List<Operation> writes = Libraries.ALL.operations(UpdatableRecords.ANY, call.name());
             return !writes.isEmpty() && mayBeRecord(call) ? writes : List.of();
         }
         if (Libraries.ALL.sinksNamed(call.name()).contains(new Operation.PreparesNamed())) {
             // No other library has a method such as createNamedQuery(), and the name of a query does not look like SQL.
             return List.of(new Operation.PreparesNamed());
         }
-        List<Operation> writes = StoredRecords.writesOfContext(call.name());
+        List<Operation> writes = UpdatableRecords.writesOfContext(call.name());
         return !writes.isEmpty()
-                        && (StoredRecords.identifiesContext(call.name())
+                        && (UpdatableRecords.identifiesContext(call.name())
                                 || isGenerated(call.arguments().get(0)))
                 ? writes
                 : mayPassEntity(call) ? List.of(new Operation.MayWrite()) : List.of();
@@ -133,7 +134,7 @@ record UntypedCalls(BodyTypes types) {
     /** Whether an expression is a table constant, or holds records. */
     private boolean isGenerated(Expression value) {
         if (Trees.nameOf(value).matches("\\p{Lu}[\\p{Lu}\\p{Digit}_]*")) {
-            return types.owners(value).stream().anyMatch(StoredRecords::isGenerated);
+            return types.owners(value).stream().anyMatch(UpdatableRecords::isGenerated);
         }
         return StoredRecords.isOne(types.type(value).content().name(), types.module)
                 && StoredRecords.isUsedBy(types.member().in().file(), types.module);

@@ -8,7 +8,7 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.DerivedQuery;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;

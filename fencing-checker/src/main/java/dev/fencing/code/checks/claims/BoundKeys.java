@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.locks.LockedValues;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;

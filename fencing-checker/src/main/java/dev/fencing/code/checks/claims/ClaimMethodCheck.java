@@ -1,13 +1,13 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.ClaimImplementations;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;

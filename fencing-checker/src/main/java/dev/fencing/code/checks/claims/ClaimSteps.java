@@ -1,7 +1,6 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
@@ -9,6 +8,7 @@ import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.locks.LockedValues;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.CallSite;

@@ -1,10 +1,10 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.former.FormerClaimReports;
 import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.Locks;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.results.ResultAnalysis;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.CallSite;

@@ -2,10 +2,10 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.carriers.FenceQuestions;
 import dev.fencing.code.cfg.Taint;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -8,7 +8,7 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;

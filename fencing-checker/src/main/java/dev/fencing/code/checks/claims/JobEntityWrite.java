@@ -7,7 +7,7 @@ import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;

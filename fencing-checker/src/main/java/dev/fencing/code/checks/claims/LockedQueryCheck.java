@@ -1,10 +1,10 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.models.orm.LockedQueries;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;

@@ -6,7 +6,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.models.orm.PersistenceContextCalls;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.ProgramIndex;

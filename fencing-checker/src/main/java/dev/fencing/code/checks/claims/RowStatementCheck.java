@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.goals.JavaChecks;
@@ -9,6 +8,7 @@ import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.models.orm.LockedQueries;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.summary.PassedConstants;

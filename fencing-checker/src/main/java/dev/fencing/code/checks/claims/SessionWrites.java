@@ -2,11 +2,11 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.StatementApis;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.ClaimValues;

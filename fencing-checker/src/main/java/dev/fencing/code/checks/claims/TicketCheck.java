@@ -1,10 +1,10 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.former.FormerClaimReports;
 import dev.fencing.code.execution.SharedTickets;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;

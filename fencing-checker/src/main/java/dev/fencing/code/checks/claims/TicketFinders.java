@@ -1,9 +1,9 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.library.DerivedQuery;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;

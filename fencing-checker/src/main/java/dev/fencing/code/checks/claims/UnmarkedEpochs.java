@@ -7,7 +7,7 @@ import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;

@@ -7,7 +7,7 @@ import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.models.orm.RestExports;
 import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.SessionFactories;

@@ -1,4 +1,4 @@
-/** What all checks of one file share: its evaluated members, their declared SQL, and the findings and writes so far. */
+/** What all checks of one file share: its evaluated members, and the findings and writes so far. */
 @NullMarked
 package dev.fencing.code.checks.file;
 

@@ -2,7 +2,7 @@ package dev.fencing.code.checks.former;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.DeclaredSql;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -2,7 +2,7 @@ package dev.fencing.code.checks.jobs;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;

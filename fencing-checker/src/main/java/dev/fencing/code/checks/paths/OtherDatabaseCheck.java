@@ -11,7 +11,7 @@ import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Match;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.paths.DynamicPools;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.PathWrite;

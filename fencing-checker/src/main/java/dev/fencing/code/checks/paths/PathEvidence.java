@@ -9,7 +9,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.paths.CodeSummaries;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.PathWrite;

@@ -1,10 +1,10 @@
 package dev.fencing.code.checks.results;
 
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.RejectionSummary;

@@ -2,7 +2,7 @@ package dev.fencing.code.checks.results;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.checks.file.AnnotationSql;
+import dev.fencing.code.queries.AnnotationSql;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.CallSite;

@@ -2,9 +2,9 @@ package dev.fencing.code.checks.sql;
 
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Attribute;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;

@@ -7,7 +7,7 @@ import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.models.orm.EntityNames;
 import dev.fencing.code.paths.OpenType;
 import dev.fencing.code.paths.PathWrite;

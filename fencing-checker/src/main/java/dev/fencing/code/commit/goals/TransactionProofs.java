@@ -1,10 +1,10 @@
 package dev.fencing.code.commit.goals;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.DeclaredSql;
 import dev.fencing.code.commit.interpreter.Prover;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.statements.ExecutedSql;
+import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.table.Declarations;
 

@@ -12,7 +12,7 @@ import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.dataflow.EpochResults;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;

@@ -15,7 +15,7 @@ import dev.fencing.code.commit.state.Site;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.commit.state.Tracked;
 import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;

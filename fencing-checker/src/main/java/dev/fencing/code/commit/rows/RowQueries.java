@@ -17,7 +17,7 @@ import dev.fencing.code.commit.state.Transaction;
 import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.entity.LateLocks;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.rule.check.RowRead;
 import dev.fencing.rule.check.StatementRole;

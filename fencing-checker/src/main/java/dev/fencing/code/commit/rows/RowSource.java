@@ -2,7 +2,7 @@ package dev.fencing.code.commit.rows;
 
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.table.ClaimTable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -6,7 +6,7 @@ import dev.fencing.code.library.AdvisedMethod;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;

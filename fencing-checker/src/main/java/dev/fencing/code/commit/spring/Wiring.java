@@ -13,7 +13,7 @@ import dev.fencing.code.library.Propagation;
 import dev.fencing.code.library.SpringTransactions;
 import dev.fencing.code.library.StatementApis;
 import dev.fencing.code.library.Transactions;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.paths.PoolTracer;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;

@@ -1,7 +1,7 @@
 package dev.fencing.code.models.builders;
 
 import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;

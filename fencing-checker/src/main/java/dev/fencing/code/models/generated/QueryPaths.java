@@ -2,8 +2,8 @@ package dev.fencing.code.models.generated;
 
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.library.QueryDsl;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;

@@ -1,8 +1,8 @@
 package dev.fencing.code.models.jdbc;
 
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.StoredRecords;
 import dev.fencing.code.models.generated.BuilderNames;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.StoredRecords;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;

@@ -1,8 +1,8 @@
 package dev.fencing.code.models.orm;
 
-import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Attribute;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Field;

@@ -1,8 +1,8 @@
 package dev.fencing.code.models.orm;
 
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.Entities.Entity;
+import dev.fencing.code.mapping.FencedEntities;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;

@@ -3,10 +3,11 @@ package dev.fencing.code.models.orm;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.UpdatableRecords;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.Entities.Entity;
+import dev.fencing.code.mapping.StoredRecords;
 import dev.fencing.code.models.generated.BuilderNames;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.models.mapping.StoredRecords;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
@@ -122,7 +123,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
             add(body, table, at, method);
             return;
         }
-        if (types.stream().anyMatch(StoredRecords::isAny)) {
+        if (types.stream().anyMatch(UpdatableRecords::isAny)) {
             add(body, table, at, method).amongAll();
             return;
         }
@@ -187,7 +188,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                         .allMatch(each -> !each.name().equals(type.name())
                                 && new Repositories(body.module()).entity(each).isPresent());
         if (!isChoice) {
-            own(unknown ? StaticType.of(StoredRecords.ANY) : type, call.span(), call.name());
+            own(unknown ? StaticType.of(UpdatableRecords.ANY) : type, call.span(), call.name());
         }
         body.types()
                 .alternatives(body.types().receiver(call))
@@ -243,7 +244,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
     }
 
     private static void add(MethodState body, String record, Span at, String method) {
-        if (StoredRecords.isAny(record)) {
+        if (UpdatableRecords.isAny(record)) {
             add(body, TextExpression.hole(at.start()), at, method).amongAll();
             return;
         }

@@ -1,8 +1,8 @@
 package dev.fencing.code.models.orm;
 
 import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.mapping.Attribute;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;

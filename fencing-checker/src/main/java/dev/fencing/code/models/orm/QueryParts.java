@@ -1,8 +1,8 @@
 package dev.fencing.code.models.orm;
 
 import dev.fencing.code.library.Operation.Verb;
-import dev.fencing.code.models.mapping.Entities;
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Entities;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;

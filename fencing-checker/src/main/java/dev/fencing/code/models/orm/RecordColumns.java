@@ -2,7 +2,7 @@ package dev.fencing.code.models.orm;
 
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.mapping.StoredRecords;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;

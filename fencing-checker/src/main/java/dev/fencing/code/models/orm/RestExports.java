@@ -2,10 +2,10 @@ package dev.fencing.code.models.orm;
 
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.SpringData;
-import dev.fencing.code.models.mapping.Attribute;
-import dev.fencing.code.models.mapping.Cascade;
-import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.mapping.Attribute;
+import dev.fencing.code.mapping.Cascade;
+import dev.fencing.code.mapping.Entities.Entity;
+import dev.fencing.code.mapping.FencedEntities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.SourceText;

@@ -1,7 +1,7 @@
-package dev.fencing.code.models.mapping;
+package dev.fencing.code.mapping;
 
-import dev.fencing.code.library.Jooq;
-import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.library.UpdatableRecords;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -12,7 +12,6 @@ import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,53 +19,19 @@ import java.util.stream.Stream;
  * taken for a row of {@code inventory}.
  */
 public final class StoredRecords {
-    /** The type of a record of any table. */
-    public static final String ANY = "org.jooq.UpdatableRecord";
-
-    private static final List<String> BASES =
-            List.of(ANY, "org.jooq.impl.UpdatableRecordImpl", "org.jooq.TableRecord", "org.jooq.impl.TableRecordImpl");
-
-    private static final Pattern RETURNS_SAME = Pattern.compile("copy|original|with|(set|value)\\w+");
 
     private StoredRecords() {}
 
     public static boolean isUsedBy(SourceFile file, ProgramIndex module) {
-        return file.imports().stream().map(SourceFile.Import::name).anyMatch(Jooq::isImport)
-                || module.mentions().contains(file, "org.jooq.");
-    }
-
-    /** Whether a class has a name that the generator gives. */
-    public static boolean isGenerated(String type) {
-        return Jooq.isGenerated(type);
-    }
-
-    /** Returns how a method of a {@code DSLContext} writes records or a table with generated SQL. */
-    public static List<Operation> writesOfContext(String method) {
-        return Jooq.onContext(method).stream()
-                .filter(each -> each instanceof Operation.WritesEntity || each instanceof Operation.WritesTable)
-                .toList();
-    }
-
-    public static boolean identifiesContext(String method) {
-        return Jooq.identifiesContext(method);
-    }
-
-    /** Whether a method of a record returns that record or a copy of it. */
-    public static boolean returnsSame(String method) {
-        return RETURNS_SAME.matcher(method).matches();
+        return file.imports().stream().map(SourceFile.Import::name).anyMatch(LibraryTypes::hasStoredRecords)
+                || module.mentions().contains(file, UpdatableRecords.PACKAGE);
     }
 
     /** Whether a type is a record, or is missing and named like one. */
     public static boolean isOne(String type, ProgramIndex module) {
         List<String> all = module.withSupertypes(type);
-        return all.stream().anyMatch(BASES::contains)
+        return all.stream().anyMatch(UpdatableRecords.BASES::contains)
                 || (all.size() == 1 && module.type(type).isEmpty() && type.endsWith("Record") && type.contains("."));
-    }
-
-    /** Whether a type may be a record of any table. */
-    public static boolean isAny(String type) {
-        // Inference gives up at the bound of a type variable, although the record that is stored has a table.
-        return BASES.contains(type) || type.equals("org.jooq.Record");
     }
 
     /** Returns a record type itself, or the record of a data access object. */
@@ -76,7 +41,7 @@ public final class StoredRecords {
                 .flatMap(parent -> parent.arguments().stream())
                 .map(StaticType::name);
         return Stream.concat(Stream.of(type), arguments)
-                .filter(each -> isOne(each, module) || isAny(each))
+                .filter(each -> isOne(each, module) || UpdatableRecords.isAny(each))
                 .findFirst();
     }
 
@@ -87,7 +52,9 @@ public final class StoredRecords {
 
     /** Returns the library type whose methods a record is assumed to have. */
     public static Optional<String> base(String type, ProgramIndex module) {
-        return isOne(type, module) || isAny(type) ? Optional.of(ANY) : Optional.empty();
+        return isOne(type, module) || UpdatableRecords.isAny(type)
+                ? Optional.of(UpdatableRecords.ANY)
+                : Optional.empty();
     }
 
     /** Returns the table in {@code super(Inventory.INVENTORY)}, or else the one that the class name suggests. */

@@ -1,6 +1,6 @@
-package dev.fencing.code.models.mapping;
+package dev.fencing.code.mapping;
 
-import dev.fencing.code.library.MyBatis;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -24,7 +24,8 @@ public final class SqlProviders {
     private SqlProviders(ProgramIndex module) {
         module.allTypes().flatMap(Known::methods).forEach(user -> {
             for (Annotation each : user.method().annotations()) {
-                if (each.type().endsWith("Provider") && MyBatis.isProvider(module.qualified(each.type(), user.in()))) {
+                if (each.type().endsWith("Provider")
+                        && LibraryTypes.isSqlProvider(module.qualified(each.type(), user.in()))) {
                     add(module, each, user);
                 }
             }

@@ -1,4 +1,4 @@
-package dev.fencing.code.checks.file;
+package dev.fencing.code.queries;
 
 import dev.fencing.code.dataflow.BeanProperties;
 import dev.fencing.code.library.SqlAnnotations;

@@ -1,5 +1,5 @@
 /** Maps entities, records and mapper methods to tables and statements. */
 @NullMarked
-package dev.fencing.code.models.mapping;
+package dev.fencing.code.mapping;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
-package dev.fencing.code.models.mapping;
+package dev.fencing.code.mapping;
 
 import dev.fencing.code.library.EntityMapping;
-import dev.fencing.code.models.mapping.ClassMappings.Inheritance;
+import dev.fencing.code.mapping.ClassMappings.Inheritance;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;

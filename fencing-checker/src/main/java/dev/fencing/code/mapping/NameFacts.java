@@ -1,4 +1,4 @@
-package dev.fencing.code.models.mapping;
+package dev.fencing.code.mapping;
 
 import dev.fencing.code.resolve.ProgramIndex;
 import java.util.List;

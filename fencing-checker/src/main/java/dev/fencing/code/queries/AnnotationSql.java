@@ -1,4 +1,4 @@
-package dev.fencing.code.checks.file;
+package dev.fencing.code.queries;
 
 import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.dataflow.FieldValues;

@@ -1,6 +1,6 @@
-package dev.fencing.code.models.mapping;
+package dev.fencing.code.mapping;
 
-import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.context.Modification;
