@@ -22,21 +22,28 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Lists what release 0.9.0 reported in the place of a finding about a claim table. */
+/** Lists what earlier releases reported in the place of a finding about a claim table. */
 public final class FormerClaimReports {
     private FormerClaimReports() {}
 
     /**
      * For a query in a claim method. 0.9.0 could not follow the epoch that JdbcClient reads, and rejected it where it
-     * is used.
+     * is used. Up to 0.14.0, typed JPQL was reported where the query is created, and not where it runs.
      */
     public static Stream<CallPaths.Write> ofEpochQuery(MethodState body, Span query) {
         FormerPlaces places = new FormerPlaces(body.module());
         BodySyntax syntax = body.types().syntax();
-        return syntax.calls().stream()
+        Member member = body.types().member();
+        Stream<CallPaths.Write> uses = syntax.calls().stream()
                 .filter(call -> call.span().contains(query))
                 .flatMap(syntax::withUses)
-                .map(use -> places.ofCode(Rule.EpochNotFromClaim, body.types().member(), use.span()));
+                .map(use -> places.ofCode(Rule.EpochNotFromClaim, member, use.span()));
+        Stream<CallPaths.Write> creations = syntax.calls().stream()
+                .filter(call -> call.span().equals(query))
+                .flatMap(call -> syntax.chain(call).skip(1))
+                .filter(Expression.Call.class::isInstance)
+                .map(step -> places.ofCode(Rule.UnfencedClaim, member, step.span()));
+        return Stream.concat(uses, creations);
     }
 
     /** For a ticket that may repeat. 0.9.0 reported the statement itself if it did not know its statuses. */

@@ -7,7 +7,8 @@
  * <ul>
  *   <li>{@link FormerReports}: up to 0.7.0, a wrong epoch was reported where its object was made.
  *   <li>{@link FormerWrappers}: up to 0.9.0, a MyBatis-Plus wrapper was not followed through a helper.
- *   <li>{@link FormerClaimReports}: 0.9.0 reported some faults of claims under another rule or at another place.
+ *   <li>{@link FormerClaimReports}: 0.9.0 and 0.14.0 reported some faults of claims under another rule or at another
+ *       place.
  *   <li>{@link FormerPlaces} builds such a report, and limits it to the jobs that run the code. {@code LostUpdateCheck}
  *       uses it directly, because 0.13.0 and 0.14.0 may have reported another change in the same method.
  * </ul>
