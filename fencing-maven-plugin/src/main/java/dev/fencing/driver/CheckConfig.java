@@ -1,11 +1,13 @@
 package dev.fencing.driver;
 
+import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The configuration of a {@link CheckRun}, independent of any build tool.
@@ -77,6 +79,18 @@ public record CheckConfig(
                 false,
                 Controls.NONE,
                 FrontEnd.MAVEN);
+    }
+
+    /** Returns an empty ledger for reading the module's files. */
+    public InputLedger newLedger() {
+        return new InputLedger(root, Encoding.named(encoding), project);
+    }
+
+    /** Returns the test whether an exclude pattern matches a path, as reports show it. */
+    Predicate<String> exclusion() {
+        return controls.excludes().stream()
+                .map(pattern -> Controls.matching(pattern, root, folder))
+                .reduce(path -> false, Predicate::or);
     }
 
     public CheckConfig withTables(String fenced, String claims) {

@@ -66,10 +66,7 @@ public record GeneratedSources(ModuleConfig module, Map<String, Path> files, Lis
                 }
             }
         }
-        config.controls()
-                .excludes()
-                .forEach(
-                        pattern -> files.keySet().removeIf(Controls.matching(pattern, config.root(), config.folder())));
+        files.keySet().removeIf(config.exclusion());
         return new GeneratedSources(module, files, checked.coverage().tables());
     }
 

@@ -28,7 +28,7 @@ final class HeapLimit {
     }
 
     private static Stream<Path> files(CheckConfig config) {
-        InputLedger ledger = new InputLedger(config.root(), Encoding.named(config.encoding()), config.project());
+        InputLedger ledger = config.newLedger();
         return Locations.of(config).stream().flatMap(location -> FileTree.of(location, ledger).stream());
     }
 }

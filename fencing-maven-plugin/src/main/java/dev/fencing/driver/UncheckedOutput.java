@@ -1,7 +1,6 @@
 package dev.fencing.driver;
 
 import dev.fencing.input.PackedFiles;
-import dev.fencing.input.file.InputLedger;
 import dev.fencing.report.Counted;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Printable;
@@ -23,14 +22,12 @@ public final class UncheckedOutput {
     /** Ask in the module's own turn, when {@code clean} has run in it. */
     public static Optional<String> warning(CheckConfig config, Report checked) {
         List<String> files = new ArrayList<>(PackedFiles.withoutSource(
-                new InputLedger(config.root(), Encoding.named(config.encoding()), config.project()),
+                config.newLedger(),
                 checked.coverage().inputs().stream()
                         .filter(each -> each.status() == Coverage.Status.ANALYSED)
                         .map(Coverage.Input::path)
                         .toList()));
-        config.controls()
-                .excludes()
-                .forEach(pattern -> files.removeIf(Controls.matching(pattern, config.root(), config.folder())));
+        files.removeIf(config.exclusion());
         return files.isEmpty()
                 ? Optional.empty()
                 : Optional.of("These files are not checked, because they have no source, but Maven packs them: "

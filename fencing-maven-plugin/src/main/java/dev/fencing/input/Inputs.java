@@ -12,6 +12,7 @@ import dev.fencing.table.MappedClass;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The contents of all files that were read for one run of the check, grouped by how their SQL is executed.
@@ -71,11 +72,29 @@ public record Inputs(
                 .toList();
     }
 
+    /** Returns the scripts, and then the SQL of the migrations. */
+    public Stream<SqlSource> sql() {
+        return Stream.concat(scripts.stream(), Step.textsOf(histories));
+    }
+
     /** Returns a copy with other sources, and with what then remains to be looked up or is unread. */
     public Inputs withCode(List<TextFile> code, List<SqlSource> strings, List<UnreadPart> parts) {
+        return with(scripts, code, strings, parts);
+    }
+
+    /** Returns a copy whose {@link #scripts()} omit those from the files with these paths. */
+    public Inputs withoutScripts(Set<String> paths) {
+        List<SqlSource> kept = scripts.stream()
+                .filter(script -> !paths.contains(script.path()))
+                .toList();
+        return with(kept, sources, lookedUp, unread);
+    }
+
+    private Inputs with(
+            List<SqlSource> keptScripts, List<TextFile> code, List<SqlSource> strings, List<UnreadPart> parts) {
         return new Inputs(
                 histories,
-                scripts,
+                keptScripts,
                 statements,
                 entityWrites,
                 strings,
@@ -85,27 +104,6 @@ public record Inputs(
                 analysed,
                 excluded,
                 parts,
-                texts,
-                tools,
-                names);
-    }
-
-    /** Returns a copy whose {@link #scripts()} omit those from the files with these paths. */
-    public Inputs withoutScripts(Set<String> paths) {
-        return new Inputs(
-                histories,
-                scripts.stream()
-                        .filter(script -> !paths.contains(script.path()))
-                        .toList(),
-                statements,
-                entityWrites,
-                lookedUp,
-                mapped,
-                mappers,
-                sources,
-                analysed,
-                excluded,
-                unread,
                 texts,
                 tools,
                 names);

@@ -1,5 +1,6 @@
 package dev.fencing.migration;
 
+import dev.fencing.input.config.Setting;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -32,6 +33,11 @@ public final class LeaseTable {
     private static final Pattern NAME = Pattern.compile(PART + "(?:\\." + PART + ")?");
 
     private LeaseTable() {}
+
+    /** Returns the name that {@code fencing.runtime.lease-table} gives the table, or else its default name. */
+    public static String name(Optional<Setting> setting) {
+        return setting.map(Setting::withDefaults).orElse(DEFAULT_NAME);
+    }
 
     /** Whether a text is a table's name, with an optional schema and optional quotes, and nothing else. */
     public static boolean isName(String text) {

@@ -241,8 +241,7 @@ public record RefusedWrites(
     }
 
     private static boolean hasGuards(Inputs inputs) {
-        return inputs.histories().stream().anyMatch(RefusedWrites::hasGuards)
-                || inputs.scripts().stream().anyMatch(GuardState::mentionsGuard);
+        return inputs.sql().anyMatch(GuardState::mentionsGuard);
     }
 
     private static boolean hasGuards(List<Step> history) {

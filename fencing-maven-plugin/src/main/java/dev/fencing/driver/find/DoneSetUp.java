@@ -4,15 +4,12 @@ import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.MigrationTools;
-import dev.fencing.input.config.Setting;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.SetUpStep;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The steps of the set-up that a build has behind it, which no fix should ask for. */
 final class DoneSetUp {
@@ -47,11 +44,9 @@ final class DoneSetUp {
     }
 
     private static boolean namesLeaseTable(Inputs inputs) {
-        String name = inputs.tools().leaseTable().map(Setting::withDefaults).orElse(LeaseTable.DEFAULT_NAME);
+        String name = LeaseTable.name(inputs.tools().leaseTable());
         Pattern table = Pattern.compile(name, Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
-        return Stream.concat(
-                        inputs.scripts().stream(),
-                        inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.texts().stream()))
+        return inputs.sql()
                 .anyMatch(script -> table.matcher(script.text().text()).find());
     }
 }

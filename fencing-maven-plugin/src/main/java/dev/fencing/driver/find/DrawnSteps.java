@@ -70,6 +70,6 @@ record DrawnSteps(Protocols protocols, ProtocolView view, Map<LoadedModule, Chec
     }
 
     private int line(MapperStatement statement) {
-        return view.line(statement.path(), statement.variants().get(0).text().sourceOffset(0));
+        return view.line(statement.path(), statement.text().sourceOffset(0));
     }
 }

@@ -87,9 +87,7 @@ public final class JobTableSurvey {
                 .flatMap(each -> each.inputs().statements().stream())
                 .filter(MapperStatement::selects)
                 .collect(Collectors.toMap(
-                        MapperStatement::method,
-                        each -> each.variants().get(0).text().text(),
-                        (one, other) -> one));
+                        MapperStatement::method, each -> each.text().text(), (one, other) -> one));
         JobTableSearch.Result found = program.sources()
                 .jobTables(new JobTableSearch(List.copyOf(updates.values()), queries, table -> keys(table, schemas)));
         List<SurveyedJobTable> tables = new ArrayList<>();
@@ -279,10 +277,7 @@ public final class JobTableSurvey {
     private Stream<ParsedScript> scripts(TableName table) {
         Pattern named = Pattern.compile(Pattern.quote(table.name()) + "|DROP\\s+INDEX", Pattern.CASE_INSENSITIVE);
         return group.stream()
-                .map(LoadedModule::inputs)
-                .flatMap(inputs -> Stream.concat(
-                        inputs.scripts().stream(),
-                        inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.texts().stream())))
+                .flatMap(module -> module.inputs().sql())
                 .filter(each -> named.matcher(each.text().chars()).find())
                 .map(each -> ParsedScript.of(each, 0));
     }

@@ -116,9 +116,9 @@ final class MapperCheck {
                     && !found.findings().isEmpty()
                     && found.isAccepted()
                     && runsOnlyInJobs.test(statement.method())) {
-                found = check(statement, variants, Optional.of(jobStatements.inJob(method, namespace(statement))));
+                found = check(statement, variants, Optional.of(jobStatements.inJob(method, statement.namespace())));
             }
-            if (method != null && checkedTypes.contains(namespace(statement))) {
+            if (method != null && checkedTypes.contains(statement.namespace())) {
                 alone.computeIfAbsent(statement.method(), key -> new ArrayList<>())
                         .addAll(found.findings());
                 found = leaveToCallers(statement, variants, method, found, leftToCallers);
@@ -136,7 +136,7 @@ final class MapperCheck {
                         .add(statement.method());
             }
             results.add(
-                    method == null && checkedTypes.contains(namespace(statement))
+                    method == null && checkedTypes.contains(statement.namespace())
                             ? withoutMethod(statement, found)
                             : found);
             if (method != null
@@ -223,7 +223,7 @@ final class MapperCheck {
                 || !jobStatements.needsJob(alone)) {
             return alone;
         }
-        CheckResult inJob = check(statement, variants, Optional.of(jobStatements.inJob(method, namespace(statement))));
+        CheckResult inJob = check(statement, variants, Optional.of(jobStatements.inJob(method, statement.namespace())));
         List<WriteSite> fenced = jobStatements.fenced(inJob);
         fenced.forEach(site -> TableName.parse(site.table())
                 .ifPresent(leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add));
@@ -263,10 +263,6 @@ final class MapperCheck {
                 each -> jobStatements.needsJob(new CheckResult(List.of(each), List.of()))
                         ? each.saying(each.message(), fix)
                         : each);
-    }
-
-    private static String namespace(MapperStatement statement) {
-        return statement.method().substring(0, Math.max(0, statement.method().lastIndexOf('.')));
     }
 
     private CheckResult check(MapperStatement statement, List<ParsedSql> variants, Optional<JavaPlace> method) {

@@ -2,7 +2,6 @@ package dev.fencing.driver.find;
 
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.file.Step;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
@@ -132,7 +131,7 @@ final class NamedWrites {
     }
 
     private Set<Name> names(Inputs inputs, WriteSite site, String text) {
-        List<ParsedScript.Step> around = sql(inputs)
+        List<ParsedScript.Step> around = inputs.sql()
                 .filter(each -> each.path().equals(site.path()))
                 .flatMap(each -> parse(each).schemaSteps().stream())
                 .filter(each -> ParsedScript.start(each.statement().tokens()) <= site.start()
@@ -174,7 +173,7 @@ final class NamedWrites {
                 inputs.statements().stream()
                         .filter(each -> each.variants().stream().anyMatch(mentions))
                         .forEach(each -> names.add(new Name(Kind.MAPPER_STATEMENT, each.method())));
-                sql(inputs)
+                inputs.sql()
                         .filter(mentions)
                         .forEach(source -> parse(source).forEachStep(step -> {
                             Tokens tokens = step.statement().tokens();
@@ -224,9 +223,5 @@ final class NamedWrites {
 
     private ParsedScript parse(SqlSource source) {
         return parsed.computeIfAbsent(source, key -> ParsedScript.of(source, 0));
-    }
-
-    private static Stream<SqlSource> sql(Inputs inputs) {
-        return Stream.concat(inputs.scripts().stream(), Step.textsOf(inputs.histories()));
     }
 }

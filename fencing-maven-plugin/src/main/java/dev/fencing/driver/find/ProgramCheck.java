@@ -20,6 +20,7 @@ import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JobStep;
 import dev.fencing.rule.NamedWrite;
+import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.Protocols;
@@ -281,14 +282,12 @@ public final class ProgramCheck {
                         module, strings -> sources.checkLookedUp(strings, declarations, ofCode, today)),
                 (module, result) -> migrations(module, checker).inHistory(result));
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
-        JavaSources.Checked counters = incomparableEpochs(java.result(), mappers);
-        CheckResult refused = new RefusedCode(program, group, statements().toList())
-                .in(
-                        Stream.concat(Stream.of(java.result()), mappers.stream().map(MapperCheck.Result::found))
-                                .flatMap(each -> each.sites().stream())
-                                .toList(),
-                        declarations,
-                        sources);
+        List<WriteSite> sites = Stream.concat(
+                        Stream.of(java.result()), mappers.stream().map(MapperCheck.Result::found))
+                .flatMap(each -> each.sites().stream())
+                .toList();
+        JavaSources.Checked counters = incomparableEpochs(sites);
+        CheckResult refused = new RefusedCode(program, group, statements().toList()).in(sites, declarations, sources);
         // This moves some writes, so it comes after the guards have judged the code around them.
         CheckResult listed = sources.withUnleasedJobs(java.result());
         stages.apply(listed.and(counters.result()).and(refused)).forEach((module, result) -> {
@@ -346,11 +345,10 @@ public final class ProgramCheck {
         return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints(), java.followed(), java.jobs());
     }
 
-    private JavaSources.Checked incomparableEpochs(CheckResult java, List<MapperCheck.Result> mappers) {
+    private JavaSources.Checked incomparableEpochs(List<WriteSite> sites) {
         return sources.checkCounters(
                 declarations,
-                Stream.concat(Stream.of(java), mappers.stream().map(MapperCheck.Result::found))
-                        .flatMap(each -> each.sites().stream()),
+                sites.stream(),
                 Stream.concat(group.stream(), program.read().stream())
                         .flatMap(module -> module.inputs().tools().sharedCounter().stream())
                         .map(Setting::withDefaults)
@@ -358,9 +356,7 @@ public final class ProgramCheck {
                         .findFirst(),
                 () -> statements()
                         .collect(Collectors.toMap(
-                                MapperStatement::method,
-                                each -> each.variants().get(0).text().text(),
-                                (one, other) -> one)));
+                                MapperStatement::method, each -> each.text().text(), (one, other) -> one)));
     }
 
     /** Returns the mapper statements of all modules that use the database. */
@@ -395,11 +391,10 @@ public final class ProgramCheck {
         if (declarations.fenced().stream().noneMatch(FencedTable::requestsMayWrite)) {
             return Optional.empty();
         }
-        return TableName.parse(Stream.concat(Stream.of(module), group.stream())
+        Optional<Setting> setting = Stream.concat(Stream.of(module), group.stream())
                 .flatMap(each -> each.inputs().tools().leaseTable().stream())
-                .map(Setting::withDefaults)
-                .findFirst()
-                .orElse(LeaseTable.DEFAULT_NAME));
+                .findFirst();
+        return TableName.parse(LeaseTable.name(setting));
     }
 
     private Map<String, List<SqlSource>> mapperSql() {

@@ -210,6 +210,6 @@ final class RefusedCode {
     }
 
     private static int start(MapperStatement statement) {
-        return statement.variants().get(0).text().sourceOffset(0);
+        return statement.text().sourceOffset(0);
     }
 }

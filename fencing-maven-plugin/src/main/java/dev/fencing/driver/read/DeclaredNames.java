@@ -135,7 +135,7 @@ public final class DeclaredNames {
     /** Returns the words of the build's SQL, so that the migrations are replayed only for a name that they contain. */
     private Set<String> words() {
         if (words == null) {
-            words = inputs().flatMap(each -> Stream.concat(Step.textsOf(each.histories()), each.scripts().stream()))
+            words = inputs().flatMap(Inputs::sql)
                     .flatMap(sql -> WORD.matcher(sql.text().chars()).results())
                     .map(word -> word.group().toLowerCase(Locale.ROOT))
                     .collect(Collectors.toSet());
@@ -157,9 +157,8 @@ public final class DeclaredNames {
 
     /** The applications of a build may differ. A module without settings runs with those of another. */
     private Naming naming() {
-        boolean boot = hasLibrary(BOOT)
-                || inputs().flatMap(each -> each.sources().stream())
-                        .anyMatch(file -> file.text().contains("org.springframework.boot."));
+        boolean boot =
+                hasLibrary(BOOT) || modules.stream().anyMatch(each -> each.mentions("org.springframework.boot."));
         boolean hibernate7 = hasLibrary(HIBERNATE_7);
         List<Naming> all = inputs().map(Inputs::names)
                 .filter(each -> each.boot() || !each.strategies().isEmpty())

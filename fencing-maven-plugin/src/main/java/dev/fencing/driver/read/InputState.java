@@ -2,16 +2,13 @@ package dev.fencing.driver.read;
 
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.file.Step;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Chars;
-import dev.fencing.sql.SqlSource;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * What the check of a module depends on, in a form that is small enough to keep while the build runs.
@@ -32,7 +29,6 @@ public record InputState(List<Object> options, Map<String, Integer> texts, List<
         Map<String, Integer> texts = new HashMap<>();
         inputs.unread().stream().map(UnreadPart::path).forEach(path -> texts.put(path, 0));
         inputs.texts().forEach((path, text) -> texts.put(path, hash(text)));
-        Stream<SqlSource> migrations = Step.textsOf(inputs.histories());
         return new InputState(
                 List.of(
                         config.tables(),
@@ -48,9 +44,7 @@ public record InputState(List<Object> options, Map<String, Integer> texts, List<
                         config.declaring().configured(),
                         config.declaring().unresolved()),
                 texts,
-                Stream.concat(migrations, inputs.scripts().stream())
-                        .map(each -> hash(each.text().chars()))
-                        .toList(),
+                inputs.sql().map(each -> hash(each.text().chars())).toList(),
                 Set.copyOf(config.declaring().others()));
     }
 

@@ -2,14 +2,12 @@ package dev.fencing.driver.read;
 
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.DialectOption;
-import dev.fencing.driver.Encoding;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.driver.Locations;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Overrides;
@@ -58,7 +56,7 @@ public final class LoadedModule {
     static Inputs read(CheckConfig config, boolean expandsMappers) {
         List<Location> locations = Locations.of(config);
         return new InputReader(
-                        new InputLedger(config.root(), Encoding.named(config.encoding()), config.project()),
+                        config.newLedger(),
                         DialectOption.of(config.dialect(), config.declaring().drivers()),
                         Baselines.configured(config))
                 .read(locations, expandsMappers);
@@ -114,7 +112,8 @@ public final class LoadedModule {
         return mentions("void main(");
     }
 
-    private boolean mentions(String text) {
+    /** Whether any of its sources contains this text. */
+    public boolean mentions(String text) {
         return inputs.sources().stream().anyMatch(file -> file.chars().indexOf(text, 0) >= 0);
     }
 

@@ -40,8 +40,7 @@ public record NamedCounters(
         List<JavaSources> code = build.programs().stream()
                 .filter(program -> program.read().stream()
                         .filter(group::contains)
-                        .flatMap(module -> module.inputs().sources().stream())
-                        .anyMatch(file -> file.text().contains("sharedCounter")))
+                        .anyMatch(module -> module.mentions("sharedCounter")))
                 .map(Program::sources)
                 .toList();
         Stream<String> inCode = code.stream().flatMap(sources -> sources.runtimeCounters().stream());
@@ -51,9 +50,7 @@ public record NamedCounters(
             MigrationTools tools = module.inputs().tools();
             tools.sharedCounter()
                     .filter(settings::contains)
-                    .ifPresent(counter -> ofTables.put(
-                            tools.leaseTable().map(Setting::withDefaults).orElse(LeaseTable.DEFAULT_NAME),
-                            counter.withDefaults()));
+                    .ifPresent(counter -> ofTables.put(LeaseTable.name(tools.leaseTable()), counter.withDefaults()));
         }
         return new NamedCounters(
                 Stream.concat(settings.stream().map(Setting::withDefaults), inCode)

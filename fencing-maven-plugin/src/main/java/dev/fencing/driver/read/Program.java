@@ -182,8 +182,8 @@ public final class Program implements AutoCloseable {
                     && user.module().tableGroup().equals(tableGroup());
             // Parsing a module is slow, so its text is searched first.
             if (isOtherApplication
-                    && mentions(user, callers.name())
-                    && callers.types().stream().anyMatch(type -> mentions(user, type))
+                    && user.mentions(callers.name())
+                    && callers.types().stream().anyMatch(user::mentions)
                     && callers.areIn().test(sourcesOf(user))) {
                 return true;
             }
@@ -197,10 +197,6 @@ public final class Program implements AutoCloseable {
                 key -> new Program(
                         List.of(user), List.copyOf(relations.withUsed(user)), relations, names, new SharedTrees()));
         return program.sources();
-    }
-
-    private static boolean mentions(LoadedModule module, String word) {
-        return module.inputs().sources().stream().anyMatch(file -> file.text().contains(word));
     }
 
     /** It is not known whose settings win, so all modules that have any must agree. */

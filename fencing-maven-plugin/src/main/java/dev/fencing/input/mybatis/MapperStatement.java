@@ -5,6 +5,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.rule.result.Results;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,16 @@ public record MapperStatement(
         variants = List.copyOf(variants);
     }
 
+    /** Returns the name of its mapper's interface. */
+    public String namespace() {
+        return method.substring(0, Math.max(0, method.lastIndexOf('.')));
+    }
+
+    /** Returns the text of its first variant. */
+    public SqlText text() {
+        return variants.get(0).text();
+    }
+
     /**
      * Returns the mappers and methods whose rows prove nothing: those with a cache, and those whose statement is partly
      * unread, has a rival or is not declared as a query.
@@ -49,7 +60,7 @@ public record MapperStatement(
                 found.add(each.method);
             }
             if (each.cached) {
-                found.add(each.method.substring(0, Math.max(0, each.method.lastIndexOf('.'))));
+                found.add(each.namespace());
             }
         }
         return found;

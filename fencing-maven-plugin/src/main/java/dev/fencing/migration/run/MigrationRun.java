@@ -495,7 +495,7 @@ public final class MigrationRun {
                                         .noneMatch(each -> each.in().module().equals(module.module()))))
                 .flatMap(module -> module.tools().leaseTable().stream())
                 .findFirst();
-        String name = setting.map(Setting::withDefaults).orElse(LeaseTable.DEFAULT_NAME);
+        String name = LeaseTable.name(setting);
         if (!LeaseTable.isName(name)) {
             throw new ConfigurationException(
                     setting.orElseThrow().origin().file().path()

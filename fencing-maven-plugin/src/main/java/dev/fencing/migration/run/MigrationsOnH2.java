@@ -1,12 +1,10 @@
 package dev.fencing.migration.run;
 
 import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.Encoding;
 import dev.fencing.input.config.ConfigSources;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.FileTree;
-import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,17 +61,13 @@ final class MigrationsOnH2 {
 
     private void addFiles(Path folder, Map<Path, Path> files) {
         if (Files.isDirectory(folder)) {
-            FileTree.of(new Location(folder, false), ledger())
+            FileTree.of(new Location(folder, false), module.newLedger())
                     .forEach(file -> files.put(folder.relativize(file), file));
         }
     }
 
     private List<Map<String, Setting>> configurations(Map<Path, Path> files) {
-        return ConfigSources.read(files.values(), ledger()).configurations();
-    }
-
-    private InputLedger ledger() {
-        return new InputLedger(module.root(), Encoding.named(module.encoding()), module.project());
+        return ConfigSources.read(files.values(), module.newLedger()).configurations();
     }
 
     private Use useIn(Map<String, Setting> configuration) {

@@ -28,8 +28,6 @@ final class UnfencedEffects {
     }
 
     private static boolean usesFencing(Program program) {
-        return program.read().stream()
-                .flatMap(module -> module.inputs().sources().stream())
-                .anyMatch(file -> file.text().contains("dev.fencing."));
+        return program.read().stream().anyMatch(module -> module.mentions("dev.fencing."));
     }
 }
