@@ -146,7 +146,9 @@ final class InputOptions {
                 folders,
                 List.of(),
                 Map.of(),
-                List.of());
+                List.of(),
+                libraries(folder),
+                false);
         // Single files are only part of a project, so a declared table that they do not mention is not suspicious.
         boolean complete = !folders.isEmpty() || project.exists();
         return new CheckConfig(
@@ -158,7 +160,7 @@ final class InputOptions {
                 List.of(),
                 List.of(),
                 discovered,
-                project.withClasses(libraries(folder), false),
+                project,
                 new TableIndexes(List.of(), libraries(folder)),
                 dialect,
                 release.map(OptionalInt::of).orElse(OptionalInt.empty()),

@@ -89,7 +89,7 @@ public final class BuildRun {
                 .findFirst()
                 .ifPresent(first -> reports.computeIfPresent(
                         first.module().name(),
-                        (name, report) -> report.withStale(stale).withOutdated(together.outdated())));
+                        (name, report) -> report.withEntriesToPrune(stale, together.outdated())));
     }
 
     /**

@@ -18,16 +18,8 @@ public final class Locations {
         add(locations, config.frontEnd().choose("fencing.migrations", "PATH"), config.migrations(), config);
         add(locations, "fencing.mappers", config.mappers(), config);
         add(locations, "fencing.sources", config.sources(), config);
-        locations.addAll(there(config.usual()));
+        config.usual().stream().filter(Files::exists).forEach(path -> locations.add(new Location(path, false)));
         return locations;
-    }
-
-    /** Returns the folders that exist. */
-    static List<Location> there(List<Path> folders) {
-        return folders.stream()
-                .filter(Files::exists)
-                .map(path -> new Location(path, false))
-                .toList();
     }
 
     private static void add(List<Location> locations, String option, List<String> named, CheckConfig config) {

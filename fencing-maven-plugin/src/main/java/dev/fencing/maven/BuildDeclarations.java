@@ -26,7 +26,6 @@ final class BuildDeclarations {
     private final Reactor reactor;
     private final Analysis analysis;
     private final MavenProject project;
-    private final UsedModules used;
     private final Properties commandLine;
     private final Consumer<String> warnings;
     private final List<MavenProject> visible;
@@ -41,11 +40,11 @@ final class BuildDeclarations {
         this.reactor = reactor;
         this.analysis = analysis;
         this.project = project;
-        this.used = UsedModules.of(project, reactor.modules());
         this.commandLine = commandLine;
         this.warnings = warnings;
+        UsedModules used = UsedModules.of(project, reactor.modules());
         this.visible = reactor.modules().stream()
-                .filter(each -> isRead(each)
+                .filter(each -> used.areRead(each)
                         || new ModulePom(each).tableGroup(commandLine).equals(group))
                 .toList();
     }
@@ -128,10 +127,6 @@ final class BuildDeclarations {
             }
         }
         return all;
-    }
-
-    private boolean isRead(MavenProject module) {
-        return used.areRead(module.getGroupId(), module.getArtifactId());
     }
 
     private static <T> T reading(MavenProject module, Supplier<T> work) {

@@ -58,8 +58,8 @@ record UsedModules(MavenProject user, Set<MavenProject> modules, Set<MavenProjec
     }
 
     /** Whether a module is the using module or one of its dependencies. */
-    boolean areRead(String groupId, String artifactId) {
-        String name = groupId + ":" + artifactId;
+    boolean areRead(MavenProject module) {
+        String name = Reactor.name(module);
         return Reactor.name(user).equals(name)
                 || modules.stream().anyMatch(each -> Reactor.name(each).equals(name));
     }

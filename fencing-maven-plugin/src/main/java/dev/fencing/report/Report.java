@@ -179,12 +179,9 @@ public record Report(
         return new Report(all, baselined, stale, sites, coverage, entryPoints, steps, outdated);
     }
 
-    public Report withStale(List<BaselineEntry> entries) {
-        return new Report(findings, baselined, entries, sites, coverage, entryPoints, steps, outdated);
-    }
-
-    public Report withOutdated(Baseline entries) {
-        return new Report(findings, baselined, stale, sites, coverage, entryPoints, steps, entries);
+    /** Returns a copy with the baseline entries that pruning would remove, and those that it would rewrite. */
+    public Report withEntriesToPrune(List<BaselineEntry> removed, Baseline rewritten) {
+        return new Report(findings, baselined, removed, sites, coverage, entryPoints, steps, rewritten);
     }
 
     /** Whether nothing was read and there is nothing to print. */

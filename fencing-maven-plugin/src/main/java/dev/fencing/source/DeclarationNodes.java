@@ -51,11 +51,7 @@ final class DeclarationNodes {
         this.statements = new StatementNodes(offsets, this);
     }
 
-    static SourceFile sourceFile(CompilationUnit unit, String path, CompactSource source) {
-        return sourceFile(unit, path, source, UnaryOperator.identity());
-    }
-
-    /** The same, replacing the body of each method with what {@code bodies} returns for it. */
+    /** Converts a file, replacing the body of each method with what {@code bodies} returns for it. */
     static SourceFile sourceFile(
             CompilationUnit unit, String path, CompactSource source, UnaryOperator<Statement.Block> bodies) {
         return new DeclarationNodes(new Offsets(source), bodies).file(unit, path, source);

@@ -56,10 +56,12 @@ final class ExpressionNodes {
 
     private final Offsets offsets;
     private final StatementNodes statements;
+    private final DeclarationNodes declarations;
     private int depth;
 
-    ExpressionNodes(Offsets offsets, StatementNodes statements) {
+    ExpressionNodes(Offsets offsets, StatementNodes statements, DeclarationNodes declarations) {
         this.offsets = offsets;
+        this.declarations = declarations;
         this.statements = statements;
     }
 
@@ -207,7 +209,7 @@ final class ExpressionNodes {
 
     private Expression made(ObjectCreationExpr made, Span span) {
         Optional<TypeDeclaration> body =
-                made.getAnonymousClassBody().map(members -> statements.anonymous(made, members));
+                made.getAnonymousClassBody().map(members -> declarations.anonymous(made, members));
         return new Expression.New(
                 span,
                 StatementNodes.written(made.getType()),

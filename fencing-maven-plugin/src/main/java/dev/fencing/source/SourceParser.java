@@ -189,7 +189,7 @@ final class SourceParser {
                 ParseResult<CompilationUnit> result = withLocalEnums(new JavaParser(configuration(level)), file.text());
                 if (result.isSuccessful() && result.getResult().isPresent()) {
                     return new Parsed.Read(DeclarationNodes.sourceFile(
-                            result.getResult().get(), file.path(), CompactSource.unchanged(file.text())));
+                            result.getResult().get(), file.path(), CompactSource.unchanged(file.text()), body -> body));
                 }
                 refused = refused.or(() -> Optional.of(
                         unreadable(file, result.getProblems().stream().findFirst())));

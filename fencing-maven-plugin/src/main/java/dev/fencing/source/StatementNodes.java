@@ -1,7 +1,6 @@
 package dev.fencing.source;
 
 import com.github.javaparser.ast.NodeList;
-import com.github.javaparser.ast.body.BodyDeclaration;
 import com.github.javaparser.ast.body.VariableDeclarator;
 import com.github.javaparser.ast.expr.AnnotationExpr;
 import com.github.javaparser.ast.expr.MarkerAnnotationExpr;
@@ -42,7 +41,6 @@ import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.tree.TypeParameter;
 import dev.fencing.code.tree.WrittenType;
 import java.util.ArrayDeque;
@@ -62,7 +60,7 @@ final class StatementNodes {
 
     StatementNodes(Offsets offsets, DeclarationNodes declarations) {
         this.offsets = offsets;
-        this.expressions = new ExpressionNodes(offsets, this);
+        this.expressions = new ExpressionNodes(offsets, this, declarations);
         this.declarations = declarations;
     }
 
@@ -72,10 +70,6 @@ final class StatementNodes {
 
     List<Expression> expressions(NodeList<com.github.javaparser.ast.expr.Expression> nodes) {
         return expressions.expressions(nodes);
-    }
-
-    TypeDeclaration anonymous(ObjectCreationExpr made, NodeList<BodyDeclaration<?>> members) {
-        return declarations.anonymous(made, members);
     }
 
     Statement.Block block(BlockStmt block) {

@@ -50,6 +50,6 @@ final class CompactSourceTest {
                         new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.JAVA_17))
                 .parse(source.text());
         assertThat(parsed.getProblems()).isEmpty();
-        return DeclarationNodes.sourceFile(parsed.getResult().orElseThrow(), "A.java", source);
+        return DeclarationNodes.sourceFile(parsed.getResult().orElseThrow(), "A.java", source, body -> body);
     }
 }

@@ -96,14 +96,11 @@ public final class BaselineRun {
             throw new ConfigurationException(frontEnd -> "There is no " + BaselineFile.DEFAULT_NAME
                     + " to prune: create it first, or name the file with " + frontEnd.name(Option.BASELINE) + ".");
         }
-        return pruneChecked(check(modules, progress));
-    }
-
-    private static String pruneChecked(List<CheckedModule> all) {
+        List<CheckedModule> all = check(modules, progress);
         synchronized (WRITING) {
-            Map<Path, List<CheckedModule>> modules = byFile(all, Baselines::source);
+            Map<Path, List<CheckedModule>> byFile = byFile(all, Baselines::source);
             Map<Path, Baseline> files = new TreeMap<>();
-            Stream.concat(modules.keySet().stream(), all.stream().map(each -> Baselines.target(each.config())))
+            Stream.concat(byFile.keySet().stream(), all.stream().map(each -> Baselines.target(each.config())))
                     .distinct()
                     .filter(Files::exists)
                     .forEach(file -> files.put(file, BaselinePaths.spelledAsIn(all, Baselines.readMerged(file))));
@@ -111,7 +108,7 @@ public final class BaselineRun {
             Baseline current = files.values().stream()
                     .reduce(Baseline.empty(), Baseline::or)
                     .filter(entry -> !entry.isLegacy());
-            return modules.entrySet().stream()
+            return byFile.entrySet().stream()
                     .filter(each -> files.containsKey(each.getKey()))
                     .map(each -> prune(
                             each.getKey(),

@@ -47,8 +47,8 @@ public record JobsRun(
             throw new ConfigurationException(
                     "The options stop and until belong to the action pause: set the action to pause, or to stop if you only want to stop the current run.");
         }
-        try (LeaseKeeper keeper =
-                LeaseKeeper.of(Arbiter.of(database, settings.leaseTable(ConfiguredTables.of(modules, database))))) {
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(
+                database, settings.leaseTable(ConfiguredTables.of(modules, database), name -> Optional.empty())))) {
             JobOperations jobs = JobOperations.of(keeper);
             if (action.equals("list")) {
                 return new Result(true, list(jobs));

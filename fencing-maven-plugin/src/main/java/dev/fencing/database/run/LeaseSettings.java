@@ -20,10 +20,6 @@ import java.util.stream.Stream;
  */
 public record LeaseSettings(Optional<String> table, Optional<String> counters) {
 
-    JobTable leaseTable(ConfiguredTables tables) throws SQLException {
-        return leaseTable(tables, name -> Optional.empty());
-    }
-
     /** @param inSources finds the counter with which the sources build a job table */
     JobTable leaseTable(ConfiguredTables tables, Function<String, Optional<String>> inSources) throws SQLException {
         List<MigrationTools> tools =

@@ -102,13 +102,11 @@ public final class ProgramCheck {
         this.schemas.putAll(first.schemas);
     }
 
-    /** Checks a program whose claim tables may be shared with others. */
+    /** Checks a program. Unless its claim tables are shared with others, it has all of their statements. */
     public Map<LoadedModule, Found> run(Optional<Protocols> shared) {
-        return shared.isPresent() ? run(shared.get()) : run();
-    }
-
-    /** Checks a program that has all statements of its claim tables. */
-    public Map<LoadedModule, Found> run() {
+        if (shared.isPresent()) {
+            return run(shared.get());
+        }
         Protocols protocols = new Protocols(declarations, false);
         Map<LoadedModule, Found> found = run(protocols);
         return protocols.settle() ? run(protocols) : found;

@@ -5,7 +5,6 @@ import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
-import dev.fencing.input.names.NameSettings;
 import dev.fencing.input.names.RealNames;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
@@ -166,7 +165,7 @@ public final class DeclaredNames {
                 .map(each -> each.naming(boot, hibernate7))
                 .toList();
         return all.isEmpty()
-                ? NameSettings.NONE.naming(boot, hibernate7)
+                ? Naming.of(List.of(), boot, hibernate7)
                 : new Naming(
                         all.stream()
                                 .flatMap(each -> each.likely().stream())

@@ -47,7 +47,7 @@ final class ConfigFile {
         try {
             switch (file.extension()) {
                 case "yml", "yaml" ->
-                    YamlFile.read(file.text()).forEach(root -> reader.yaml(reader.newDocument(), "", root));
+                    YamlFile.read(file.text(), false).forEach(root -> reader.yaml(reader.newDocument(), "", root));
                 case "toml" -> reader.toml(new TomlMapper().readTree(file.text()));
                 default -> reader.properties();
             }

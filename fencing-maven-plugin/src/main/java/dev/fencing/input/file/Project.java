@@ -50,10 +50,6 @@ public record Project(
                 classes.stream().map(each -> each.toAbsolutePath().normalize()).toList();
     }
 
-    public Project withClasses(List<Path> folders, boolean areCurrent) {
-        return new Project(folder, resources, sourceRoots, otherResources, properties, plugins, folders, areCurrent);
-    }
-
     /**
      * Returns a project for a folder without a Maven build, so that only the locations that the user names are read.
      */

@@ -57,13 +57,8 @@ public final class YamlFile {
         this.hasComments = text.contains("#") && !JSON.matcher(text).lookingAt();
     }
 
-    /** Parses a YAML file and returns the root node of each document in it (documents are separated by {@code ---}). */
-    public static List<DocumentNode> read(String text) throws SyntaxException {
-        return read(text, false);
-    }
-
     /**
-     * Parses a YAML file in which null may matter.
+     * Parses a YAML file and returns the root node of each document in it (documents are separated by {@code ---}).
      *
      * @param omitsNulls whether a key without a value, or with {@code null}, counts as absent and not as text
      */

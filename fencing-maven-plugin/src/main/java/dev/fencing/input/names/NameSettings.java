@@ -51,22 +51,6 @@ public record NameSettings(
         List<String> warnings,
         Map<String, Chars> originals) {
 
-    public static final NameSettings NONE = new NameSettings(
-            List.of(),
-            false,
-            false,
-            false,
-            Optional.empty(),
-            List.of(),
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(),
-            List.of(),
-            Map.of());
-
     /** Hibernate's settings in {@code persistence.xml}, {@code hibernate.cfg.xml} and {@code hibernate.properties}. */
     private static final Pattern HIBERNATE = Pattern.compile(
             "<!--.*?-->|(?m:^[#!][^\\n]*+)"
