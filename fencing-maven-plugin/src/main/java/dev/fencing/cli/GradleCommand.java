@@ -127,12 +127,7 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
         }
         Outputs outputs = outputs("fencing.sarif", "index.html");
         outputs.write(new BuildReport(build.required("title"), parts), Main.version());
-        Outputs.write(
-                outputs.html().resolveSibling("inputs.txt"),
-                reports.values().stream()
-                        .flatMap(report -> report.coverage().inputs().stream())
-                        .map(Coverage.Input::line)
-                        .collect(Collectors.joining("\n", "", "\n")));
+        outputs.writeInputs(reports.values());
         return finish(failures, outputs);
     }
 
@@ -230,11 +225,7 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
     }
 
     private void print(Report report, String prefix) {
-        for (ConsoleReport.Message message : ConsoleReport.of(
-                report,
-                FrontEnd.GRADLE.baselineCommand(),
-                FrontEnd.GRADLE.pruneCommand(),
-                FrontEnd.GRADLE::explainCommand)) {
+        for (ConsoleReport.Message message : FrontEnd.GRADLE.messages(report)) {
             print((message.level() == ConsoleReport.Level.INFO ? prefix : "") + ReportOptions.withLevel(message));
         }
     }

@@ -49,11 +49,7 @@ final class ReportOptions {
 
     /** Prints the report and writes its files. */
     void publish(Report report, Path folder, Terminal terminal) {
-        for (ConsoleReport.Message message : ConsoleReport.of(
-                report,
-                FrontEnd.COMMAND_LINE.baselineCommand(),
-                FrontEnd.COMMAND_LINE.pruneCommand(),
-                FrontEnd.COMMAND_LINE::explainCommand)) {
+        for (ConsoleReport.Message message : FrontEnd.COMMAND_LINE.messages(report)) {
             terminal.out().println(withLevel(message));
         }
         sarif.ifPresent(file -> write(folder, terminal, file, SarifReport.of(report, Main.version())));

@@ -1,6 +1,9 @@
 package dev.fencing.driver;
 
+import dev.fencing.report.ConsoleReport;
+import dev.fencing.report.Report;
 import dev.fencing.rule.Rule;
+import java.util.List;
 
 /** How the user started a check. Messages take the names of options and commands from it. */
 public enum FrontEnd {
@@ -50,6 +53,11 @@ public enum FrontEnd {
                 "-Dfencing.migrations, -Dfencing.mappers or -Dfencing.sources",
                 "-Pfencing.migrations, -Pfencing.mappers or -Pfencing.sources",
                 "the PATH arguments");
+    }
+
+    /** Returns a report's console messages, which name the commands of this front end. */
+    public List<ConsoleReport.Message> messages(Report report) {
+        return ConsoleReport.of(report, baselineCommand(), pruneCommand(), this::explainCommand);
     }
 
     public String baselineCommand() {

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -30,12 +32,18 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit, SarifReport.O
     public void write(Report report, String title, String version) {
         write(BuildReport.of(report, title), version);
         if (!report.coverage().inputs().isEmpty()) {
-            write(
-                    html.resolveSibling("inputs.txt"),
-                    report.coverage().inputs().stream()
-                            .map(Coverage.Input::line)
-                            .collect(Collectors.joining("\n", "", "\n")));
+            writeInputs(List.of(report));
         }
+    }
+
+    /** Lists what became of each input of some reports, beside the HTML report. */
+    public void writeInputs(Collection<Report> reports) {
+        write(
+                html.resolveSibling("inputs.txt"),
+                reports.stream()
+                        .flatMap(report -> report.coverage().inputs().stream())
+                        .map(Coverage.Input::line)
+                        .collect(Collectors.joining("\n", "", "\n")));
     }
 
     /** Writes the merged report of a build. */

@@ -88,6 +88,13 @@ public final class GuardState {
         return List.copyOf(guards);
     }
 
+    /** Returns the guards that a table has now. */
+    public List<ScriptedGuard> on(TableName table) {
+        return guards.stream()
+                .filter(guard -> guard.exists() && table.matches(guard.table()))
+                .toList();
+    }
+
     /** Whether the scripts dropped or renamed a table, and no other table has taken its name since. */
     public boolean isRemoved(TableName table) {
         return removedTables.stream().anyMatch(table::matches);
@@ -97,10 +104,7 @@ public final class GuardState {
      * Returns the mode of a table's guards, or empty if it has none. One observing trigger is enough to let writes in.
      */
     public Optional<GuardMode> mode(TableName table) {
-        List<ScriptedGuard> own = guards.stream()
-                .filter(guard -> guard.exists() && table.matches(guard.table()))
-                .toList();
-        return own.stream().map(guard -> mode(guard, table)).sorted().findFirst();
+        return on(table).stream().map(guard -> mode(guard, table)).sorted().findFirst();
     }
 
     private GuardMode mode(ScriptedGuard guard, TableName table) {

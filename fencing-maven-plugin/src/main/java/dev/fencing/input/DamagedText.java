@@ -54,11 +54,7 @@ final class DamagedText {
         }
         // The closing >>>>>>> line would be parsed as part of the next statement, so that statement is unread too.
         int end = last < start ? -1 : text.indexOf(';', last);
-        return Optional.of(new Region(
-                        file,
-                        start,
-                        end < 0 ? text.length() : end,
-                        Region.of(file).comments())
+        return Optional.of(Region.of(file, start, end < 0 ? text.length() : end)
                 .unread(kind, "This file contains an unresolved merge conflict.", "Resolve the conflict."));
     }
 
@@ -76,11 +72,7 @@ final class DamagedText {
     }
 
     private static UnreadPart corrupt(TextFile file, int at, String reason, String remedy) {
-        return new Region(
-                        file,
-                        at,
-                        Math.min(at + 1, file.chars().length()),
-                        Region.of(file).comments())
+        return Region.of(file, at, Math.min(at + 1, file.chars().length()))
                 .unread(UnreadPart.Kind.CORRUPT, file.chars(), reason, remedy);
     }
 }

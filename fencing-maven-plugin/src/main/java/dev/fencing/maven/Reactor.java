@@ -19,7 +19,6 @@ import org.apache.maven.project.ProjectBuilder;
 import org.apache.maven.project.ProjectBuildingException;
 import org.apache.maven.project.ProjectBuildingRequest;
 import org.apache.maven.project.ProjectBuildingResult;
-import org.eclipse.aether.SessionData;
 
 /**
  * All modules of the build, including those that {@code -pl}, {@code -N} or the working directory leave out. One
@@ -40,19 +39,14 @@ final class Reactor {
 
     /** @param search whether to load the modules that Maven itself has not loaded */
     static synchronized Reactor of(MavenSession session, ProjectBuilder builder, boolean search) {
-        SessionData data = session.getRepositorySession().getData();
         // The class is part of the key because modules may load the plugin in different class loaders.
-        Object key = List.of(Reactor.class, search, session.getRequest());
-        if (data.get(key) instanceof Reactor known) {
-            return known;
-        }
-        List<MavenProject> projects = new ArrayList<>(session.getAllProjects());
-        if (search && session.getTopLevelProject().getFile() != null) {
-            projects.addAll(notLoaded(session, builder));
-        }
-        Reactor reactor = new Reactor(projects);
-        data.set(key, reactor);
-        return reactor;
+        return SessionState.of(session, List.of(Reactor.class, search), () -> {
+            List<MavenProject> projects = new ArrayList<>(session.getAllProjects());
+            if (search && session.getTopLevelProject().getFile() != null) {
+                projects.addAll(notLoaded(session, builder));
+            }
+            return new Reactor(projects);
+        });
     }
 
     private static List<MavenProject> notLoaded(MavenSession session, ProjectBuilder builder) {

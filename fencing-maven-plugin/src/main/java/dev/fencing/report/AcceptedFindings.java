@@ -54,7 +54,6 @@ public final class AcceptedFindings {
         String text = reported.place() + ": " + reported.severity().name().toLowerCase(Locale.ROOT) + ": ["
                 + reported.rule().id() + "] " + reported.finding().message()
                 + (jobs.isEmpty() ? "" : " Accepted jobs: " + jobs + ".");
-        return (checksCallers(reported) ? "\n  " : "\n* ")
-                + Printable.clean(text).replace('\n', ' ');
+        return (checksCallers(reported) ? "\n  " : "\n* ") + Printable.oneLine(text);
     }
 }

@@ -1,5 +1,7 @@
 package dev.fencing.report;
 
+import static dev.fencing.report.Printable.oneLine;
+
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.rule.Finding;
@@ -201,7 +203,7 @@ public final class ConsoleReport {
                                     Stream.of(same.get(0).advice()))
                             .flatMap(each -> each);
                     return new Message(
-                            Level.ERROR, lines.map(ConsoleReport::oneLine).collect(Collectors.joining("\n    ")));
+                            Level.ERROR, lines.map(Printable::oneLine).collect(Collectors.joining("\n    ")));
                 });
     }
 
@@ -281,10 +283,6 @@ public final class ConsoleReport {
             text.append("\n  related: ").append(Counted.of(followers.size() - MAX_LISTED, "more place"));
         }
         return text.toString();
-    }
-
-    private static String oneLine(String text) {
-        return Printable.clean(text).replace('\n', ' ');
     }
 
     private static String summary(Report report) {

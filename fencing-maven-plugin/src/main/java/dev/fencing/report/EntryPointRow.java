@@ -20,7 +20,7 @@ public record EntryPointRow(String table, String name, String kind, EntryPoint.S
                 entry.kind(),
                 entry.status(),
                 entry.path(),
-                Place.of(entry.path(), lines, entry.start(), entry.start()).line());
+                lines.line(entry.start()));
     }
 
     /** Sorts rows with the worst first. A method whose paths have several results is listed with its worst. */

@@ -23,6 +23,11 @@ public final class Printable {
         return clean.toString();
     }
 
+    /** Cleans a text, and replaces its line ends with spaces. */
+    static String oneLine(String text) {
+        return clean(text).replace('\n', ' ');
+    }
+
     /** Cleans a text and cuts it after {@code limit} characters. */
     static String shortened(String text, int limit) {
         return clean(text.length() > limit ? text.substring(0, limit) + "…" : text);

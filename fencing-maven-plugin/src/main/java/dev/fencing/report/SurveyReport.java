@@ -76,9 +76,7 @@ public final class SurveyReport {
         survey.unread().stream().limit(LISTED_PARTS).forEach(each -> lines.add("Not read: " + each));
         more("", survey.unread().size() - LISTED_PARTS, "more unread input").ifPresent(lines::add);
         lines.add(CAVEAT);
-        return lines.stream()
-                .map(line -> Printable.clean(line).replace('\n', ' '))
-                .toList();
+        return lines.stream().map(Printable::oneLine).toList();
     }
 
     private static void addJobTables(Survey survey, List<SurveyedJobTable> tables, List<String> lines) {

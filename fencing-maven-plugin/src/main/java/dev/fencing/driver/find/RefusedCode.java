@@ -83,8 +83,7 @@ final class RefusedCode {
         List<Finding> findings = new ArrayList<>();
         for (GuardedTable table : GuardedTable.guardable(declarations)) {
             Set<Boolean> onPostgreSql = states.stream()
-                    .flatMap(state -> state.guards().stream())
-                    .filter(guard -> guard.exists() && table.name().matches(guard.table()))
+                    .flatMap(state -> state.on(table.name()).stream())
                     .map(guard -> guard.function().isPresent())
                     .collect(Collectors.toCollection(TreeSet::new));
             List<Refused> refused = new ArrayList<>();

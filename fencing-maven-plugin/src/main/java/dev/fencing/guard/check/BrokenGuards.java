@@ -148,8 +148,8 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
                 ? " are for the epoch predicate, but the table has Fence.TRANSACTION. While they enforce, they refuse a job's updates that store no epoch."
                 : " are for Fence.TRANSACTION, but the table has the epoch predicate. While they enforce, they refuse a job's writes outside a fenced transaction.";
         String fix = "Replace the guards: let Fencing write its next migration, without the guard mode none.";
-        return state.guards().stream()
-                .filter(guard -> guard.exists() && table.name().matches(guard.table()) && guard.isOfOtherFence(table))
+        return state.on(table.name()).stream()
+                .filter(guard -> guard.isOfOtherFence(table))
                 .findFirst()
                 .map(guard -> finding(table, guard.createdBy(), "The guards of " + table.name() + problem, fix));
     }

@@ -196,9 +196,7 @@ public final class GuardedSession {
 
     /** Returns a trigger of the table, unless one of them is disabled: then a repair is under way. */
     private Optional<ScriptedGuard> guardOf(GuardedTable table) {
-        List<ScriptedGuard> own = guards.guards().stream()
-                .filter(guard -> guard.exists() && table.name().matches(guard.table()))
-                .toList();
+        List<ScriptedGuard> own = guards.on(table.name());
         return own.stream()
                 .findFirst()
                 .filter(any -> own.stream().allMatch(guard -> guard.disabledBy().isEmpty()));

@@ -148,7 +148,7 @@ public final class InputLedger {
 
     /** Records that a Liquibase changelog or XML mapper cannot be analysed because of a syntax error. */
     public void corrupt(TextFile file, SyntaxException error) {
-        unread(new Region(file, error.offset(), error.offset(), Region.of(file).comments())
+        unread(Region.of(file, error.offset(), error.offset())
                 .unread(
                         UnreadPart.Kind.CORRUPT,
                         "This file cannot be parsed: " + error.getMessage(),
@@ -160,11 +160,10 @@ public final class InputLedger {
      * for files that may or may not hold SQL, such as general YAML or XML files.
      */
     public void unparsed(TextFile file, int from, SyntaxException error) {
-        unread(new Region(
+        unread(Region.of(
                         file,
                         Math.min(from, file.chars().length()),
-                        file.chars().length(),
-                        Region.of(file).comments())
+                        file.chars().length())
                 .unread(
                         UnreadPart.Kind.UNKNOWN,
                         "This file cannot be parsed: "

@@ -14,7 +14,12 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
 
     /** Returns a region for the whole file, with any {@code fencing:allow-file} comments at the top of the file. */
     public static Region of(TextFile file) {
-        return new Region(file, 0, file.chars().length(), LineComments.header(file.chars()));
+        return of(file, 0, file.chars().length());
+    }
+
+    /** The same for a part of the file. */
+    public static Region of(TextFile file, int start, int end) {
+        return new Region(file, start, end, LineComments.header(file.chars()));
     }
 
     /**

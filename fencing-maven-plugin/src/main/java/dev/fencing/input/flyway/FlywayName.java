@@ -2,6 +2,7 @@ package dev.fencing.input.flyway;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -48,17 +49,8 @@ record FlywayName(Kind kind, Version version, String writtenVersion, String desc
 
         @Override
         public int compareTo(Version other) {
-            for (int i = 0; i < Math.max(numbers.size(), other.numbers.size()); i++) {
-                int order = number(i).compareTo(other.number(i));
-                if (order != 0) {
-                    return order;
-                }
-            }
-            return 0;
-        }
-
-        private BigInteger number(int index) {
-            return index < numbers.size() ? numbers.get(index) : BigInteger.ZERO;
+            // Trailing zeros have been removed, so a version is less than any that continues it.
+            return Arrays.compare(numbers.toArray(BigInteger[]::new), other.numbers.toArray(BigInteger[]::new));
         }
     }
 }

@@ -70,14 +70,7 @@ record ChangeSet(
      * which a {@code fencing:allow} for the change may appear: those of the file, of the changeSet and of the change.
      */
     Region region(DocumentNode change) {
-        return new Region(
-                file,
-                change.start(),
-                change.end(),
-                SqlText.builder()
-                        .append(fileComments)
-                        .append(node.comments())
-                        .append(change.comments())
-                        .build());
+        SqlText ofChange = SqlText.concat(node.comments(), change.comments());
+        return new Region(file, change.start(), change.end(), SqlText.concat(fileComments, ofChange));
     }
 }

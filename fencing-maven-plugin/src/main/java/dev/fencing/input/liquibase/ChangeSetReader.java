@@ -256,13 +256,8 @@ final class ChangeSetReader {
 
     private static SqlText join(SqlText fileComments, SqlText comments, SqlText text) {
         // With no comments to prepend, return the text itself, which avoids copying a large SQL file.
-        return fileComments.length() + comments.length() == 0
-                ? text
-                : SqlText.builder()
-                        .append(fileComments)
-                        .append(comments)
-                        .append(text)
-                        .build();
+        SqlText above = SqlText.concat(fileComments, comments);
+        return above.length() == 0 ? text : SqlText.concat(above, text);
     }
 
     private Dialect dialect(ChangeSet set, DocumentNode change, TextFile file, SqlText text) {

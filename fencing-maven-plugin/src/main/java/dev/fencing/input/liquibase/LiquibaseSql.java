@@ -117,10 +117,7 @@ final class LiquibaseSql {
     }
 
     private static SqlText createTable(DocumentNode change, ObjectQuoting quoting) {
-        List<String> parts = new ArrayList<>();
-        for (DocumentNode column : columns(change)) {
-            parts.add(column(column));
-        }
+        List<String> parts = columns(change).stream().map(LiquibaseSql::column).toList();
         return at(change, "CREATE TABLE " + table(change) + " (" + String.join(", ", parts) + ")" + quoting.comment());
     }
 
