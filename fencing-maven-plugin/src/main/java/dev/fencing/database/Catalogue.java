@@ -1,6 +1,7 @@
 package dev.fencing.database;
 
 import dev.fencing.guard.GuardTrigger;
+import dev.fencing.rule.Finding;
 import dev.fencing.sql.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -38,13 +39,12 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
     }
 
     /**
-     * Returns the groups of database objects, such as all triggers, that the connected user lacks the privileges to
-     * read.
+     * Returns a finding for each group of database objects, such as all triggers, that the connected user lacks the
+     * privileges to read.
      *
      * @param schemas the schemas that contain the declared tables
      */
-    default List<UnreadableDefinitions> unreadableDefinitions(Connection connection, Set<String> schemas)
-            throws SQLException {
+    default List<Finding> unreadableDefinitions(Connection connection, Set<String> schemas) throws SQLException {
         return List.of();
     }
 

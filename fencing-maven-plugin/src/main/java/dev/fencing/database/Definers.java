@@ -36,7 +36,7 @@ final class Definers {
 
     static List<Problem> check(Connection connection, LiveTable table) throws SQLException {
         List<Problem> problems = new ArrayList<>();
-        for (String definer : Query.rows(connection, DEFINERS, row -> row.getString(1), table.schema(), table.name())) {
+        for (String definer : Query.texts(connection, DEFINERS, table.schema(), table.name())) {
             // A server that runs without privilege checks records no account.
             if (!definer.matches("@?")) {
                 check(connection, table, definer).ifPresent(problems::add);
@@ -48,8 +48,7 @@ final class Definers {
     private static Optional<Problem> check(Connection connection, LiveTable table, String definer) throws SQLException {
         MySqlGrants grants;
         try {
-            boolean isOwn = Query.rows(connection, "SELECT CURRENT_USER()", row -> row.getString(1))
-                    .contains(definer);
+            boolean isOwn = Query.texts(connection, "SELECT CURRENT_USER()").contains(definer);
             grants = isOwn ? MySqlGrants.read(connection) : MySqlGrants.of(connection, account(definer));
         } catch (SQLException e) {
             if (e.getErrorCode() == NO_SUCH_ACCOUNT) {

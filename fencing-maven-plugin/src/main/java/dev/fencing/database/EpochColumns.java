@@ -70,10 +70,9 @@ public final class EpochColumns {
     }
 
     private static Finding missingClaimEpoch(GuardedTable declared, LiveTable table) {
-        return finding(
+        return table.finding(
                 Rule.EpochColumnMissing,
                 declared,
-                table,
                 0,
                 "CREATE TABLE".length(),
                 "The claim table " + table.tableName() + " has no column " + declared.epoch()
@@ -82,47 +81,22 @@ public final class EpochColumns {
     }
 
     private static Finding tooNarrow(GuardedTable declared, LiveTable table, LiveColumn column) {
-        return finding(
-                Rule.EpochColumnChanged,
-                declared,
-                table,
-                column,
-                table.tableName() + "." + declared.epoch() + " is " + column.type()
-                        + ", which cannot hold every 64-bit epoch.");
+        String message = table.tableName() + "." + declared.epoch() + " is " + column.type()
+                + ", which cannot hold every 64-bit epoch.";
+        return finding(Rule.EpochColumnChanged, declared, table, column, message);
     }
 
     private static Finding nullableClaimEpoch(GuardedTable declared, LiveTable table, LiveColumn column) {
-        return finding(
-                Rule.EpochColumnNullable,
-                declared,
-                table,
-                column,
-                table.tableName() + "." + declared.epoch()
-                        + " may be NULL, and a claim cannot increment a NULL epoch.");
+        String message =
+                table.tableName() + "." + declared.epoch() + " may be NULL, and a claim cannot increment a NULL epoch.";
+        return finding(Rule.EpochColumnNullable, declared, table, column, message);
     }
 
     private static Finding finding(
             Rule rule, GuardedTable declared, LiveTable table, LiveColumn column, String message) {
         int start = table.offsetOf(column);
-        return finding(
-                rule,
-                declared,
-                table,
-                start,
-                start + column.ddl(table.quote()).length(),
-                message,
-                "Declare it as " + declared.epoch() + " bigint NOT NULL DEFAULT 0");
-    }
-
-    private static Finding finding(
-            Rule rule, GuardedTable declared, LiveTable table, int start, int end, String message, String remedy) {
-        return new Finding(
-                rule,
-                table.definition().path(),
-                start,
-                end,
-                Optional.of(declared.name().toString()),
-                message,
-                Optional.of(remedy));
+        int end = start + column.ddl(table.quote()).length();
+        String remedy = "Declare it as " + declared.epoch() + " bigint NOT NULL DEFAULT 0";
+        return table.finding(rule, declared, start, end, message, remedy);
     }
 }

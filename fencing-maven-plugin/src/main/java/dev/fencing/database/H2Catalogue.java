@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -56,10 +55,12 @@ final class H2Catalogue implements Catalogue {
 
     @Override
     public List<String> unread(Connection connection) throws SQLException {
-        return new TreeSet<>(Query.names(connection, JAVA_OBJECTS))
-                .stream()
-                        .map(name -> name + " is implemented in Java and may write fenced tables: check its source")
-                        .toList();
+        return Query.texts(connection, JAVA_OBJECTS).stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .distinct()
+                .sorted()
+                .map(name -> name + " is implemented in Java and may write fenced tables: check its source")
+                .toList();
     }
 
     @Override

@@ -93,8 +93,7 @@ final class InstalledGuards {
         String sql = guards.undo(List.of(placed)).strip().indent(4).stripTrailing();
         String fix = REMEDY + ", which drops them. If no migration has created them, run:\n" + sql;
         String message = GuardedTable.refusesRequests(table.tableName());
-        Optional<String> name = Optional.of(declared.name().toString());
-        return new Finding(Rule.InvalidAllowance, table.definition().path(), 0, 0, name, message, Optional.of(fix));
+        return table.finding(Rule.InvalidAllowance, declared, 0, 0, message, fix);
     }
 
     void report(GuardedTable declared, LiveTable table, Definers.Problem problem) {
@@ -106,14 +105,8 @@ final class InstalledGuards {
     }
 
     private void add(GuardedTable declared, LiveTable table, String defect, String remedy) {
-        findings.add(new Finding(
-                Rule.BrokenGuard,
-                table.definition().path(),
-                0,
-                0,
-                Optional.of(declared.name().toString()),
-                "The guards of " + table.tableName() + " " + defect + ".",
-                Optional.of(remedy)));
+        String message = "The guards of " + table.tableName() + " " + defect + ".";
+        findings.add(table.finding(Rule.BrokenGuard, declared, 0, 0, message, remedy));
     }
 
     void note(LiveTable table, String text) {

@@ -93,10 +93,9 @@ public record LiveGuards(TableName table, GuardMode mode, Optional<List<Writes>>
             Connection connection, String modes, GuardedTable declared, Consumer<String> problem) throws SQLException {
         List<String> rows = List.of();
         try {
-            rows = Query.rows(
+            rows = Query.texts(
                     connection,
                     "SELECT mode FROM " + modes + " WHERE table_name = ?",
-                    row -> row.getString(1),
                     declared.name().name());
         } catch (SQLException e) {
             if (!isIn(e, MISSING_OR_DENIED)) {

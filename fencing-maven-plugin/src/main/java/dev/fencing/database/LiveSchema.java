@@ -3,6 +3,7 @@ package dev.fencing.database;
 import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What was read from a live database: the declared fenced and claim tables, and the triggers, routines and views that
@@ -29,8 +31,7 @@ public final class LiveSchema {
     private final Dialect dialect;
     private final List<String> unread;
     private final InstalledGuards guards = new InstalledGuards();
-    private final List<UnreadableDefinitions> unreadableDefinitions;
-    private final List<StorageEngine> engines = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
     private final List<LiveGuards> modes = new ArrayList<>();
 
     private LiveSchema(Connection connection, Declarations declarations) throws SQLException {
@@ -61,14 +62,14 @@ public final class LiveSchema {
                 }
                 catalogue
                         .nonTransactionalEngine(connection, table)
-                        .ifPresent(name -> engines.add(new StorageEngine(declared, table, name)));
+                        .ifPresent(name -> findings.add(nonTransactional(declared, table, name)));
             }
         }
         definitions.addAll(catalogue.definitions(connection));
         this.texts = texts(definitions);
         this.dialect = catalogue.dialect();
         this.unread = List.copyOf(catalogue.unread(connection));
-        this.unreadableDefinitions = List.copyOf(catalogue.unreadableDefinitions(connection, schemas));
+        findings.addAll(catalogue.unreadableDefinitions(connection, schemas));
     }
 
     /**
@@ -94,6 +95,14 @@ public final class LiveSchema {
             texts.put(path, definition.sql() + "\n");
         }
         return texts;
+    }
+
+    /** Returns the finding for a storage engine without transactions, such as MyISAM. */
+    private static Finding nonTransactional(GuardedTable declared, LiveTable table, String engine) {
+        String message = table.tableName() + " uses the " + engine
+                + " engine, which cannot roll back, so the writes of a stale worker persist.";
+        String remedy = "ALTER TABLE " + LiveColumn.quoted(table.name(), table.quote()) + " ENGINE = InnoDB;";
+        return table.finding(Rule.NonTransactionalTable, declared, 0, "CREATE TABLE".length(), message, remedy);
     }
 
     /**
@@ -134,18 +143,6 @@ public final class LiveSchema {
         return unread;
     }
 
-    /** Returns a finding for each group of objects, such as triggers, that the user lacks the privileges to read. */
-    public List<Finding> unreadableDefinitions() {
-        return unreadableDefinitions.stream()
-                .map(UnreadableDefinitions::finding)
-                .toList();
-    }
-
-    /** Returns a finding for each declared table whose storage engine cannot roll back, such as MyISAM. */
-    public List<Finding> nonTransactionalTables() {
-        return engines.stream().map(StorageEngine::finding).toList();
-    }
-
     /** Returns a note for each table whose guards are absent, outdated or unreadable. */
     public List<String> guardNotes() {
         return guards.notes();
@@ -156,8 +153,12 @@ public final class LiveSchema {
         return List.copyOf(modes);
     }
 
-    /** Returns a finding for each table whose guards are incomplete, disabled or changed, or refuse its requests. */
-    public List<Finding> brokenGuards() {
-        return guards.findings();
+    /**
+     * Returns a finding for each table whose guards are incomplete, disabled or changed, or refuse its requests, for
+     * each table whose storage engine cannot roll back, and for each group of objects, such as triggers, that the user
+     * lacks the privileges to read.
+     */
+    public List<Finding> findings() {
+        return Stream.concat(guards.findings().stream(), findings.stream()).toList();
     }
 }

@@ -1,5 +1,8 @@
 package dev.fencing.database;
 
+import dev.fencing.guard.GuardedTable;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,5 +43,11 @@ record LiveTable(String schema, String name, String quote, List<LiveColumn> colu
     /** Returns the offset at which a column is declared in the {@code CREATE TABLE} text of {@link #definition()}. */
     int offsetOf(LiveColumn column) {
         return definition().sql().indexOf("\n    " + column.ddl(quote)) + 5;
+    }
+
+    /** Returns a finding at a range of its {@link #definition()}. */
+    Finding finding(Rule rule, GuardedTable declared, int start, int end, String message, String remedy) {
+        Optional<String> table = Optional.of(declared.name().toString());
+        return new Finding(rule, definition().path(), start, end, table, message, Optional.of(remedy));
     }
 }

@@ -1,6 +1,8 @@
 package dev.fencing.database;
 
 import dev.fencing.guard.GuardTrigger;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.dialect.Dialects;
 import java.sql.Connection;
@@ -88,11 +90,10 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
      * none. An empty list of triggers therefore does not prove that there are no triggers.
      */
     @Override
-    public List<UnreadableDefinitions> unreadableDefinitions(Connection connection, Set<String> schemas)
-            throws SQLException {
-        String database = Query.rows(connection, "SELECT COALESCE(DATABASE(), '')", row -> row.getString(1))
-                .get(0);
-        List<UnreadableDefinitions> unreadable = new ArrayList<>();
+    public List<Finding> unreadableDefinitions(Connection connection, Set<String> schemas) throws SQLException {
+        String database =
+                Query.texts(connection, "SELECT COALESCE(DATABASE(), '')").get(0);
+        List<Finding> unreadable = new ArrayList<>();
         schemas.stream()
                 .filter(schema -> !schema.equalsIgnoreCase(database))
                 .sorted()
@@ -122,15 +123,20 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
         }
         for (Definition object : routinesAndEvents(connection)) {
             if (showCreate(connection, object).isEmpty()) {
-                unreadable.add(new UnreadableDefinitions(object.path(), "the body of " + object.name(), remedy));
+                unreadable.add(notVerified(object.path(), "the body of " + object.name(), remedy));
             }
         }
         return unreadable;
     }
 
-    private static UnreadableDefinitions unreadableDefinitions(String database, String what, String remedy) {
-        return new UnreadableDefinitions(
-                "database/" + database + "/" + what + ".sql", "the " + what + " of " + database, remedy);
+    private static Finding unreadableDefinitions(String database, String what, String remedy) {
+        return notVerified("database/" + database + "/" + what + ".sql", "the " + what + " of " + database, remedy);
+    }
+
+    /** @param path the made-up file path under which the finding is reported */
+    private static Finding notVerified(String path, String what, String remedy) {
+        String message = "Not verified: this connection cannot read " + what + ".";
+        return new Finding(Rule.UnreadInput, path, 0, 0, Optional.empty(), message, Optional.of(remedy));
     }
 
     /**
@@ -165,8 +171,7 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
 
     @Override
     public Optional<String> nonTransactionalEngine(Connection connection, LiveTable table) throws SQLException {
-        return Query.rows(connection, NON_TRANSACTIONAL_ENGINE, row -> row.getString(1), table.schema(), table.name())
-                .stream()
+        return Query.texts(connection, NON_TRANSACTIONAL_ENGINE, table.schema(), table.name()).stream()
                 .findFirst();
     }
 

@@ -57,7 +57,7 @@ final class MySqlGrants {
 
     private static MySqlGrants read(Connection connection, String statement) throws SQLException {
         try {
-            return new MySqlGrants(Query.rows(connection, statement, row -> row.getString(1)));
+            return new MySqlGrants(Query.texts(connection, statement));
         } catch (SQLException e) {
             if (e.getErrorCode() == SKIP_GRANT_TABLES) {
                 return new MySqlGrants(List.of("GRANT ALL PRIVILEGES ON *.* TO everyone"));

@@ -125,7 +125,7 @@ final class PostgreSqlCatalogue implements Catalogue {
     /** The records are created with the guard's function, which may be earlier on the search path than the table. */
     @Override
     public String recordsSchema(Connection connection, LiveTable table) throws SQLException {
-        return Query.rows(connection, GUARD_SCHEMA, row -> row.getString(1), table.schema(), table.name()).stream()
+        return Query.texts(connection, GUARD_SCHEMA, table.schema(), table.name()).stream()
                 .findFirst()
                 .orElse(table.schema());
     }

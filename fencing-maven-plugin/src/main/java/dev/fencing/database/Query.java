@@ -6,8 +6,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 
 /** Runs queries against a database's system catalogue and collects their rows. */
 final class Query {
@@ -22,9 +20,9 @@ final class Query {
         return rows(connection, sql, row -> new Definition(kind, row.getString(1), row.getString(2), row.getString(3)));
     }
 
-    /** Runs a query and returns the values of its first column, in lower case. */
-    static Set<String> names(Connection connection, String sql, String... parameters) throws SQLException {
-        return Set.copyOf(rows(connection, sql, row -> row.getString(1).toLowerCase(Locale.ROOT), parameters));
+    /** Runs a query and returns the values of its first column. */
+    static List<String> texts(Connection connection, String sql, String... parameters) throws SQLException {
+        return rows(connection, sql, row -> row.getString(1), parameters);
     }
 
     /** Converts the current row of a result set to a value. */

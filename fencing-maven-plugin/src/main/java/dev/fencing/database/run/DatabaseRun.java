@@ -109,9 +109,7 @@ public final class DatabaseRun {
         CheckResult result = new CheckResult(others, history.sites())
                 .and(new CheckResult(columns, List.of()))
                 .and(new CheckResult(counters.findings(), List.of()))
-                .and(new CheckResult(live.brokenGuards(), List.of()))
-                .and(new CheckResult(live.nonTransactionalTables(), List.of()))
-                .and(new CheckResult(live.unreadableDefinitions(), List.of()));
+                .and(new CheckResult(live.findings(), List.of()));
 
         List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema, config.frontEnd()));
         notes.addAll(live.guardNotes());
