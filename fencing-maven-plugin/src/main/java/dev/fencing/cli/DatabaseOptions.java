@@ -1,5 +1,6 @@
 package dev.fencing.cli;
 
+import dev.fencing.database.run.LiveDatabase;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -23,6 +24,10 @@ final class DatabaseOptions {
             paramLabel = "TEXT",
             description = "The password (default: the environment variable FENCING_PASSWORD, which is safer).")
     Optional<String> password = Optional.empty();
+
+    LiveDatabase using(ClassLoader drivers) {
+        return new LiveDatabase(drivers, url, user, orFromEnvironment(password));
+    }
 
     static Optional<String> orFromEnvironment(Optional<String> password) {
         return password.or(() -> Optional.ofNullable(System.getenv("FENCING_PASSWORD")));

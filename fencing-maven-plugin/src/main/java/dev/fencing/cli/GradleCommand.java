@@ -159,7 +159,7 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
         String url = url();
         Report report;
         try (URLClassLoader drivers = DatabaseOptions.drivers(build.libraries())) {
-            report = DatabaseRun.of(build.modules(), drivers, url, build.option("user"), password());
+            report = DatabaseRun.of(build.modules(), new LiveDatabase(drivers, url, build.option("user"), password()));
         }
         print(report, "");
         Outputs outputs = outputs("database.sarif", "database.html");

@@ -51,11 +51,8 @@ abstract class OperatorCommand implements Callable<Integer> {
         ModuleConfig module =
                 ModuleConfig.alone(input.withUsualResources(folder).configOfAnyPaths(folder));
         try (URLClassLoader drivers = DatabaseOptions.drivers(input.libraries(folder))) {
-            JobsRun.Result result = run(
-                    List.of(module),
-                    new LiveDatabase(
-                            drivers, database.url, database.user, DatabaseOptions.orFromEnvironment(database.password)),
-                    new LeaseSettings(leaseTable, sharedCounter));
+            JobsRun.Result result =
+                    run(List.of(module), database.using(drivers), new LeaseSettings(leaseTable, sharedCounter));
             result.lines().forEach(terminal.out()::println);
             return result.isDone() ? Main.CLEAN : Main.FINDINGS;
         }

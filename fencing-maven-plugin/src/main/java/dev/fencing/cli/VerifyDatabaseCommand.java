@@ -43,12 +43,7 @@ final class VerifyDatabaseCommand implements Callable<Integer> {
         CheckConfig config = input.withUsualResources(folder).configOfAnyPaths(folder);
         Report report;
         try (URLClassLoader drivers = DatabaseOptions.drivers(input.libraries(folder))) {
-            report = DatabaseRun.of(
-                    List.of(ModuleConfig.alone(config)),
-                    drivers,
-                    database.url,
-                    database.user,
-                    DatabaseOptions.orFromEnvironment(database.password));
+            report = DatabaseRun.of(List.of(ModuleConfig.alone(config)), database.using(drivers));
         }
         reports.publish(report, folder, terminal);
         return threshold.fails(report) ? Main.FINDINGS : Main.CLEAN;

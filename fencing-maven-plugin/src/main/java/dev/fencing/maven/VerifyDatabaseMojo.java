@@ -1,6 +1,7 @@
 package dev.fencing.maven;
 
 import dev.fencing.database.run.DatabaseRun;
+import dev.fencing.database.run.LiveDatabase;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.Outputs;
 import dev.fencing.process.ModuleVerdict;
@@ -44,7 +45,7 @@ final class VerifyDatabaseMojo extends AbstractDatabaseMojo {
         FailOn threshold = FailOn.named(failOn);
         Optional<String> login = login();
         Optional<String> secret = secret();
-        Report report = DatabaseRun.of(build(modules), drivers(modules), url(), login, secret);
+        Report report = DatabaseRun.of(build(modules), new LiveDatabase(drivers(modules), url(), login, secret));
         Outputs outputs = outputs("database.sarif", "database.html");
         outputs.write(report, ProjectLayout.title(project()), version());
         publish(ModuleVerdict.of(report, threshold), outputs);

@@ -31,7 +31,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Checks a live database and returns its report. */
@@ -46,21 +45,14 @@ public final class DatabaseRun {
      * Connects to the database of a build's checked modules and checks it once, with the options of the first. No
      * message contains the password.
      *
-     * @param drivers the class loader that has the JDBC driver
      * @throws ConfigurationException if no table is declared, or the database cannot be read
      */
-    public static Report of(
-            List<ModuleConfig> modules,
-            ClassLoader drivers,
-            String url,
-            Optional<String> user,
-            Optional<String> password) {
-        try (Connection connection = new JdbcConnector(drivers).connect(url, user, password)) {
+    public static Report of(List<ModuleConfig> modules, LiveDatabase database) {
+        try (Connection connection = database.getConnection()) {
             connection.setReadOnly(true);
             return of(modules, connection);
         } catch (SQLException refused) {
-            throw new ConfigurationException("The database cannot be read: "
-                    + Secrets.redact(String.valueOf(refused.getMessage()), url, password) + ".");
+            throw new ConfigurationException("The database cannot be read: " + database.redacted(refused) + ".");
         }
     }
 
