@@ -4,7 +4,6 @@ import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardTrigger;
 import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.UnguardedDialectException;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
@@ -49,15 +48,13 @@ final class InstalledGuards {
             note(table, "may or may not be guarded: this user cannot read its triggers");
             return Optional.empty();
         }
-        GuardDialect guards;
-        try {
-            guards = GuardDialect.named(dialect);
-        } catch (UnguardedDialectException unsupported) {
+        if (!GuardDialect.IDS.contains(dialect)) {
             if (!declared.requestsMayWrite()) {
                 note(table, "has no guards that can be verified on this database");
             }
             return Optional.empty();
         }
+        GuardDialect guards = GuardDialect.named(dialect);
         List<GuardTrigger> installed = triggers.get().stream()
                 .filter(trigger -> trigger.name().contains("fencing_guard_"))
                 .toList();

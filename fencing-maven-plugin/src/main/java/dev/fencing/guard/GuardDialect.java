@@ -18,14 +18,14 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
      * Returns the generator for a dialect.
      *
      * @param id a value of {@code fencing.dialect}
-     * @throws UnguardedDialectException if the dialect has no guards
+     * @throws IllegalArgumentException if the dialect has no guards
      */
     static GuardDialect named(String id) {
         return switch (id.strip().toLowerCase(Locale.ROOT)) {
             case "postgresql" -> new PostgreSqlGuards();
             case "mysql", "mariadb" -> new MySqlGuards();
             case "h2" -> new H2Guards();
-            default -> throw new UnguardedDialectException(id);
+            default -> throw new IllegalArgumentException(id);
         };
     }
 

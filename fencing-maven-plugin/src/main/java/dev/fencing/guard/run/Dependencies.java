@@ -3,7 +3,6 @@ package dev.fencing.guard.run;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.UnguardedDialectException;
 import dev.fencing.sql.dialect.Drivers;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -53,12 +52,12 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
                 option.strip().equalsIgnoreCase("auto")
                         ? production()
                         : List.of(option.strip().toLowerCase(Locale.ROOT)));
-        try {
-            dialects.forEach(GuardDialect::named);
-        } catch (UnguardedDialectException unsupported) {
-            throw new ConfigurationException(frontEnd -> unsupported.getMessage() + " Set "
-                    + frontEnd.argument(FrontEnd.Option.DIALECT) + ", or write your own triggers as described by "
-                    + frontEnd.explainCommand("guards") + ".");
+        for (String dialect : dialects) {
+            if (!GuardDialect.IDS.contains(dialect)) {
+                throw new ConfigurationException(frontEnd -> "Guards support postgresql, mysql, mariadb and h2, not '"
+                        + dialect + "'. Set " + frontEnd.argument(FrontEnd.Option.DIALECT)
+                        + ", or write your own triggers as described by " + frontEnd.explainCommand("guards") + ".");
+            }
         }
         if (databases(all()).contains(H2)) {
             dialects.add(H2);
