@@ -100,11 +100,10 @@ final class GradleBuild {
     }
 
     List<Path> generated(ModuleConfig module) {
-        return flat(
-                projects.stream()
-                        .filter(each -> each.name().equals(module.name()))
-                        .toList(),
-                GradleProject::generated);
+        List<GradleProject> own = projects.stream()
+                .filter(each -> each.name().equals(module.name()))
+                .toList();
+        return flat(own, GradleProject::generated);
     }
 
     List<Path> libraries() {

@@ -103,48 +103,6 @@ public final class InputReader {
      */
     public Inputs read(List<Location> locations, boolean expandsMappers) {
         discover(locations);
-        return inputs(expandsMappers);
-    }
-
-    private void discover(List<Location> locations) {
-        for (Location location : locations) {
-            Origin origin = !location.named()
-                    ? Origin.DISCOVERED
-                    : Files.isDirectory(location.path()) ? Origin.IN_NAMED_FOLDER : Origin.NAMED;
-            FileTree.of(location, ledger).forEach(file -> add(file, origin));
-        }
-        for (ResourceDirectory directory : ledger.project().resources()) {
-            if (!Files.isDirectory(directory.path())) {
-                continue;
-            }
-            for (Path file : FileTree.of(new Location(directory.path(), false), ledger)) {
-                if (directory.contains(file)) {
-                    add(file, Origin.DISCOVERED);
-                } else {
-                    ledger.exclude(ledger.path(file), "not selected by the resource includes and excludes");
-                }
-            }
-        }
-    }
-
-    private void add(Path file, Origin origin) {
-        if (file.endsWith("fencing-baseline.json") || baselines.stream().anyMatch(each -> isSame(each, file))) {
-            ledger.exclude(ledger.path(file), "a baseline, which only quotes statements");
-            return;
-        }
-        found.merge(file, origin, (one, other) -> one.compareTo(other) > 0 ? one : other);
-    }
-
-    /** Either path may lead through a link. */
-    private static boolean isSame(Path one, Path other) {
-        try {
-            return Files.isSameFile(one, other);
-        } catch (IOException missing) {
-            return false;
-        }
-    }
-
-    private Inputs inputs(boolean expandsMappers) {
         ConfigSources.Result sources = ConfigSources.read(found.keySet(), ledger);
         List<Map<String, Setting>> config = sources.configurations();
         FlywayReader flyway = new FlywayReader(config, ledger, dialects);
@@ -224,6 +182,44 @@ public final class InputReader {
                 ledger.texts(),
                 tools,
                 NameSettings.of(sources, ledger));
+    }
+
+    private void discover(List<Location> locations) {
+        for (Location location : locations) {
+            Origin origin = !location.named()
+                    ? Origin.DISCOVERED
+                    : Files.isDirectory(location.path()) ? Origin.IN_NAMED_FOLDER : Origin.NAMED;
+            FileTree.of(location, ledger).forEach(file -> add(file, origin));
+        }
+        for (ResourceDirectory directory : ledger.project().resources()) {
+            if (!Files.isDirectory(directory.path())) {
+                continue;
+            }
+            for (Path file : FileTree.of(new Location(directory.path(), false), ledger)) {
+                if (directory.contains(file)) {
+                    add(file, Origin.DISCOVERED);
+                } else {
+                    ledger.exclude(ledger.path(file), "not selected by the resource includes and excludes");
+                }
+            }
+        }
+    }
+
+    private void add(Path file, Origin origin) {
+        if (file.endsWith("fencing-baseline.json") || baselines.stream().anyMatch(each -> isSame(each, file))) {
+            ledger.exclude(ledger.path(file), "a baseline, which only quotes statements");
+            return;
+        }
+        found.merge(file, origin, (one, other) -> one.compareTo(other) > 0 ? one : other);
+    }
+
+    /** Either path may lead through a link. */
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     /** Only the settings of an application's TOML file are read, and not the SQL in its other values. */

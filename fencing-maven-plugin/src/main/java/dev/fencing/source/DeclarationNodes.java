@@ -130,26 +130,20 @@ final class DeclarationNodes {
     }
 
     TypeDeclaration anonymous(ObjectCreationExpr made, NodeList<BodyDeclaration<?>> body) {
+        return anonymous(offsets.span(made), List.of(StatementNodes.type(made.getType())), body);
+    }
+
+    private TypeDeclaration anonymous(Span span, List<WrittenType> supertypes, NodeList<BodyDeclaration<?>> body) {
         Members members = new Members();
         body.forEach(each -> members.add(each, "", false));
-        return members.type(
-                offsets.span(made),
-                Kind.CLASS,
-                "",
-                "",
-                List.of(),
-                List.of(StatementNodes.type(made.getType())),
-                List.of());
+        return members.type(span, Kind.CLASS, "", "", List.of(), supertypes, List.of());
     }
 
     private Field constant(EnumConstantDeclaration constant, String type) {
         Span span = offsets.span(constant);
-        Optional<TypeDeclaration> body = Optional.empty();
-        if (!constant.getClassBody().isEmpty()) {
-            Members members = new Members();
-            constant.getClassBody().forEach(each -> members.add(each, "", false));
-            body = Optional.of(members.type(span, Kind.CLASS, "", "", List.of(), List.of(), List.of()));
-        }
+        Optional<TypeDeclaration> body = constant.getClassBody().isEmpty()
+                ? Optional.empty()
+                : Optional.of(anonymous(span, List.of(), constant.getClassBody()));
         Expression made =
                 new Expression.New(span, type, statements.expressions(constant.getArguments()), body, Facts.NONE);
         return new Field(

@@ -31,21 +31,15 @@ public record Refused(
 
     /** What runs a statement, which decides where the lines go and whether there is a transaction. */
     enum Runner {
-        FLYWAY(true),
-        FLYWAY_WITHOUT_TRANSACTION(false),
-        LIQUIBASE(true),
-        LIQUIBASE_WITHOUT_TRANSACTION(false),
-        SCRIPT(false),
-        JAVA(true);
-
-        private final boolean transactional;
-
-        Runner(boolean transactional) {
-            this.transactional = transactional;
-        }
+        FLYWAY,
+        FLYWAY_WITHOUT_TRANSACTION,
+        LIQUIBASE,
+        LIQUIBASE_WITHOUT_TRANSACTION,
+        SCRIPT,
+        JAVA;
 
         boolean isTransactional() {
-            return transactional;
+            return this == FLYWAY || this == LIQUIBASE || this == JAVA;
         }
 
         boolean isLiquibase() {

@@ -103,9 +103,7 @@ public record RealTables(RealNames names, Function<String, List<List<Step>>> sch
     private Resolution find(GuardedTable table, String dialect) {
         List<List<Step>> all = schemas.apply(dialect);
         List<List<Step>> included = all.stream()
-                .filter(history -> history.stream()
-                        .flatMap(step -> step.texts().stream())
-                        .noneMatch(text -> excluded.contains(text.path())))
+                .filter(history -> Step.textsOf(List.of(history)).noneMatch(text -> excluded.contains(text.path())))
                 .toList();
         Resolution found = names.find(table.name(), dialect, included);
         return found instanceof Resolution.Missing && included.size() < all.size()
