@@ -3,10 +3,10 @@ package dev.fencing.runtime.spring;
 import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.WriteScope;
 import dev.fencing.runtime.internal.fence.Fences;
+import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.startup.TestRunners;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Set;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -94,20 +94,14 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
                 // Use auto-commit mode, because a rollback would undo a SET that is made in a transaction.
                 boolean autoCommit = connection.getAutoCommit();
                 connection.setAutoCommit(true);
-                execute(connection, isFixture ? "SET fencing.non_job = 'on'" : "SET fencing.non_job = ''");
+                Jdbc.execute(connection, isFixture ? "SET fencing.non_job = 'on'" : "SET fencing.non_job = ''");
                 connection.setAutoCommit(autoCommit);
             }
             case "MySQL", "MariaDB", "H2" ->
-                execute(connection, isFixture ? "SET @fencing_non_job = 1" : "SET @fencing_non_job = NULL");
+                Jdbc.execute(connection, isFixture ? "SET @fencing_non_job = 1" : "SET @fencing_non_job = NULL");
             default -> {
                 // There are no guards for other databases.
             }
-        }
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
         }
     }
 }
