@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * The syntax and behaviour of one database, as needed to find statements and writes.
  *
- * <p>Each dialect is one class. The defaults describe standard SQL.
+ * <p>The defaults describe standard SQL.
  *
  * <p>Released API: keep its name, package and public members.
  */

@@ -7,15 +7,7 @@ import java.util.List;
 /** Looks up the supported dialects by the names used in options. */
 public final class Dialects {
 
-    private static final List<Dialect> ALL = List.of(
-            new AnyDialect(),
-            new PostgreSqlDialect(),
-            new MySqlDialect("mysql"),
-            new MySqlDialect("mariadb"),
-            new OracleDialect(),
-            new SqlServerDialect(),
-            new H2Dialect(),
-            new SqliteDialect());
+    private static final List<Dialect> ALL = List.of(SupportedDialect.values());
 
     private Dialects() {}
 

@@ -1,4 +1,4 @@
-/** The syntax and behaviour of each database, one class per dialect. */
+/** The syntax and behaviour of each database. */
 @NullMarked
 package dev.fencing.sql.dialect;
 
