@@ -4,7 +4,10 @@ import com.google.errorprone.ErrorProneFlags;
 import com.google.errorprone.VisitorState;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.SourcePositions;
+import com.sun.source.util.TaskEvent;
+import com.sun.source.util.TaskListener;
 import com.sun.tools.javac.api.JavacTrees;
+import com.sun.tools.javac.api.MultiTaskListener;
 import com.sun.tools.javac.comp.AttrContext;
 import com.sun.tools.javac.comp.Enter;
 import com.sun.tools.javac.comp.Env;
@@ -35,8 +38,10 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.SetUpStep;
 import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.rule.result.PrintedFixes;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.Naming;
@@ -64,7 +69,7 @@ import org.jspecify.annotations.Nullable;
  * One run of javac: the declared tables and the findings of each file, shared by all checks. It lives in javac's own
  * context and is gone with it.
  */
-final class Compilation {
+final class Compilation implements TaskListener {
 
     private static final Context.Key<Compilation> KEY = new Context.Key<>();
     private static final String NO_TABLES = "No table is declared, so no write is checked."
@@ -74,9 +79,9 @@ final class Compilation {
     private final Context context;
     private final SourcePositions positions;
     private final Symbols symbols;
-    private final LeftToPlugin left;
-    private final CompilerFixes fixes;
-    private final UnknownDialect unknownDialect;
+    private final LeftToPlugin left = new LeftToPlugin();
+    private final PrintedFixes printed = new PrintedFixes();
+    private final UnknownDialect unknownDialect = new UnknownDialect(left);
     private final FenceChoice fences = new FenceChoice();
     private final Set<CompilationUnitTree> units = Collections.newSetFromMap(new IdentityHashMap<>());
     private final IdentityHashMap<CompilationUnitTree, List<Finding>> findings = new IdentityHashMap<>();
@@ -99,9 +104,6 @@ final class Compilation {
         this.context = context;
         this.positions = JavacTrees.instance(context).getSourcePositions();
         this.symbols = new Symbols(context);
-        this.left = LeftToPlugin.in(context);
-        this.fixes = CompilerFixes.in(context);
-        this.unknownDialect = new UnknownDialect(left);
     }
 
     static Compilation of(VisitorState state) {
@@ -111,6 +113,7 @@ final class Compilation {
         }
         Compilation made = new Compilation(state.context);
         state.context.put(KEY, made);
+        MultiTaskListener.instance(state.context).add(made);
         return made;
     }
 
@@ -134,7 +137,19 @@ final class Compilation {
 
     /** Returns the fix to print for a finding, without the steps that earlier ones have printed. */
     Optional<String> fix(Finding finding, CompilationUnitTree unit) {
-        return fixes.next(finding, unit.getLineMap().getLineNumber(finding.start()), others.isEmpty());
+        // javac sees no migrations and no other module, so only a missing runtime shows that the set-up is missing.
+        boolean lacksSetUp = others.isEmpty() && finding.fix().setUp().contains(SetUpStep.RUNTIME);
+        long line = unit.getLineMap().getLineNumber(finding.start());
+        return printed.next(
+                lacksSetUp ? finding : finding.advising(finding.fix().needing(Set.of())), line);
+    }
+
+    @Override
+    public void finished(TaskEvent event) {
+        if (event.getKind() == TaskEvent.Kind.COMPILATION) {
+            left.note().ifPresent(this::note);
+            printed.setUp().ifPresent(this::note);
+        }
     }
 
     /** Returns all findings in a file, including suppressed ones. */
@@ -248,10 +263,7 @@ final class Compilation {
         index.write(own, all);
         // Sources that javac loads implicitly lead here again, with a checker already present.
         if (checker.isEmpty()) {
-            (all.isEmpty() ? List.of(NO_TABLES) : MappedTables.doubts(program, false))
-                    .forEach(note -> Log.instance(context)
-                            .mandatoryNote(
-                                    null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + note)));
+            (all.isEmpty() ? List.of(NO_TABLES) : MappedTables.doubts(program, false)).forEach(this::note);
         }
         JavaChecker made = new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
         if (!all.claims().isEmpty()) {
@@ -325,6 +337,11 @@ final class Compilation {
                 : unit.getLineMap()
                         .getLineNumber(Math.max(0, ((JCTree) unit.getTypeDecls().get(0)).getStartPosition()));
         return unit.getSourceFile().getName() + ":" + line;
+    }
+
+    private void note(String text) {
+        Log.instance(context)
+                .mandatoryNote(null, new JCDiagnostic.Note("compiler", "proc.messager", "Fencing: " + text));
     }
 
     /** Stops the compilation with one sentence. */

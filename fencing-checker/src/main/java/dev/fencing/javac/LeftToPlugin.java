@@ -1,11 +1,5 @@
 package dev.fencing.javac;
 
-import com.sun.source.util.TaskEvent;
-import com.sun.source.util.TaskListener;
-import com.sun.tools.javac.api.MultiTaskListener;
-import com.sun.tools.javac.util.Context;
-import com.sun.tools.javac.util.JCDiagnostic;
-import com.sun.tools.javac.util.Log;
 import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.commit.program.SkippedSources;
 import dev.fencing.code.tree.SourceFile;
@@ -17,25 +11,15 @@ import dev.fencing.rule.WriteSite;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Counts the writes that only the whole build can decide, and says so in one note, which {@code -Werror} ignores. */
-final class LeftToPlugin implements TaskListener {
+final class LeftToPlugin {
 
-    private final Log log;
     private final Set<String> ambiguous = new HashSet<>();
     private int count;
     private String needed = "another module or a mapper file";
-
-    private LeftToPlugin(Log log) {
-        this.log = log;
-    }
-
-    static LeftToPlugin in(Context context) {
-        LeftToPlugin left = new LeftToPlugin(Log.instance(context));
-        MultiTaskListener.instance(context).add(left);
-        return left;
-    }
 
     /** Returns the findings of a file that javac reports itself, and counts the rest. */
     List<Finding> remaining(CheckResult result, SourceFile file, OtherModules others) {
@@ -99,17 +83,12 @@ final class LeftToPlugin implements TaskListener {
         count += writes;
     }
 
-    @Override
-    public void finished(TaskEvent event) {
-        if (event.getKind() == TaskEvent.Kind.COMPILATION && count > 0) {
-            log.mandatoryNote(
-                    null,
-                    new JCDiagnostic.Note(
-                            "compiler",
-                            "proc.messager",
-                            "Fencing: javac left " + count + (count == 1 ? " possible write" : " possible writes")
-                                    + " to the plugin, because the proof needs "
-                                    + needed + ". Run mvn fencing:check or gradle fencingCheck."));
-        }
+    /** Returns the text of the note; empty if no write was left. */
+    Optional<String> note() {
+        return count == 0
+                ? Optional.empty()
+                : Optional.of("javac left " + count + (count == 1 ? " possible write" : " possible writes")
+                        + " to the plugin, because the proof needs " + needed
+                        + ". Run mvn fencing:check or gradle fencingCheck.");
     }
 }
