@@ -10,21 +10,7 @@ import java.util.Optional;
  * <p>PostgreSQL's ATTACH and DETACH and MariaDB's CONVERT PARTITION and CONVERT TABLE are not writes. The rows stay in
  * their table, which only becomes or stops being a partition.
  */
-final class AlterTableWriteParser {
-
-    private final ParseContext context;
-    private final TokenCursor code;
-    private final int verb;
-    private final int end;
-    private final TableNames.Found table;
-
-    private AlterTableWriteParser(ParseContext context, int verb, int end, TableNames.Found table) {
-        this.context = context;
-        this.code = context.code();
-        this.verb = verb;
-        this.end = end;
-        this.table = table;
-    }
+record AlterTableWriteParser(BulkWriteParser statement, TokenCursor code, int end, TableNames.Found table) {
 
     /** Adds the writes of the ALTER TABLE at {@code verb}. {@code kind} is the index of the keyword TABLE. */
     static void parse(ParseContext context, int verb, int kind, int end) {
@@ -34,7 +20,8 @@ final class AlterTableWriteParser {
         if (table.isEmpty()) {
             return;
         }
-        AlterTableWriteParser parser = new AlterTableWriteParser(context, verb, end, table.get());
+        AlterTableWriteParser parser =
+                new AlterTableWriteParser(new BulkWriteParser(context, code, verb, end), code, end, table.get());
         for (int i = table.get().end(); i < end; i = code.next(i)) {
             if (i == table.get().end() || code.is(i - 1, ",")) {
                 parser.parseAction(i);
@@ -44,13 +31,13 @@ final class AlterTableWriteParser {
 
     private void parseAction(int at) {
         if (code.is(at, "TRUNCATE") && isPartition(at + 1)) {
-            addNeverFenced(table, "TRUNCATE");
+            statement.addNeverFenced(table, "TRUNCATE");
         } else if (code.is(at, "DROP") && isPartition(at + 1)) {
-            addNeverFenced(table, "DROP PARTITION");
+            statement.addNeverFenced(table, "DROP PARTITION");
         } else if (code.is(at, "EXCHANGE") && isPartition(at + 1)) {
             addBothTables(code.indexOf(at, end, "WITH"), "EXCHANGE PARTITION");
         } else if (code.isAny(at, "DISCARD", "IMPORT") && code.indexOf(at, end, "TABLESPACE") > 0) {
-            addNeverFenced(table, code.is(at, "IMPORT") ? "IMPORT TABLESPACE" : "DISCARD TABLESPACE");
+            statement.addNeverFenced(table, code.is(at, "IMPORT") ? "IMPORT TABLESPACE" : "DISCARD TABLESPACE");
         } else if (code.is(at, "SWITCH") && code.isAny(at + 1, "TO", "PARTITION")) {
             addBothTables(code.indexOf(at, end, "TO"), "SWITCH");
         }
@@ -72,11 +59,7 @@ final class AlterTableWriteParser {
             return;
         }
         int name = code.is(keyword + 1, "TABLE") ? keyword + 2 : keyword + 1;
-        addNeverFenced(table, kind);
-        TableNames.at(code, name).ifPresent(other -> addNeverFenced(other, kind));
-    }
-
-    private void addNeverFenced(TableNames.Found written, String kind) {
-        BulkWriteParser.addNeverFenced(context, verb, end, written, kind);
+        statement.addNeverFenced(table, kind);
+        TableNames.at(code, name).ifPresent(other -> statement.addNeverFenced(other, kind));
     }
 }

@@ -14,15 +14,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Parses the writes that cannot have a condition, such as TRUNCATE, COPY, LOAD DATA, BULK INSERT and SELECT … INTO. */
-final class BulkWriteParser {
-
-    private BulkWriteParser() {}
+record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end) {
 
     /**
      * Adds a write for each table of {@code TRUNCATE [TABLE] a, b}. Returns false if the statement has another form.
      */
-    static boolean truncate(ParseContext context, int verb, int end) {
-        TokenCursor code = context.code();
+    boolean truncate() {
         int at = code.is(verb + 1, "TABLE") ? verb + 2 : verb + 1;
         boolean found = false;
         while (at < end) {
@@ -35,10 +32,10 @@ final class BulkWriteParser {
             }
             int next = table.get().end();
             next += code.is(next, "*") ? 1 : 0;
-            if (!found && !mayFollowTruncatedTable(code, next, end)) {
+            if (!found && !mayFollowTruncatedTable(next)) {
                 return false;
             }
-            addNeverFenced(context, verb, end, table.get(), "TRUNCATE");
+            addNeverFenced(table.get(), "TRUNCATE");
             found = true;
             if (!code.is(next, ",")) {
                 return true;
@@ -48,7 +45,7 @@ final class BulkWriteParser {
         return found;
     }
 
-    private static boolean mayFollowTruncatedTable(TokenCursor code, int at, int end) {
+    private boolean mayFollowTruncatedTable(int at) {
         return at >= end
                 || code.isAny(
                         at,
@@ -72,8 +69,7 @@ final class BulkWriteParser {
      * Parses PostgreSQL's {@code COPY t [(…)] FROM …}. {@code COPY … TO} writes no table, but the shell command of its
      * {@code PROGRAM} option may start a database client that does.
      */
-    static boolean copy(ParseContext context, int verb, int end) {
-        TokenCursor code = context.code();
+    boolean copy() {
         int program = code.find(verb, end, "PROGRAM");
         if (program + 1 < end && code.isKind(program + 1, TokenKind.STRING)) {
             ShellCommandParser.parse(context, code.part(program + 1, program + 2));
@@ -90,39 +86,35 @@ final class BulkWriteParser {
         if (!code.is(next, "FROM")) {
             return false;
         }
-        addNeverFenced(context, verb, end, table.get(), code.is(verb - 1, "\\") ? "\\copy … FROM" : "COPY … FROM");
+        addNeverFenced(table.get(), code.is(verb - 1, "\\") ? "\\copy … FROM" : "COPY … FROM");
         return true;
     }
 
     /** Parses MySQL's {@code LOAD DATA … INTO TABLE t} and {@code LOAD XML}. */
-    static boolean load(ParseContext context, int verb, int end) {
-        TokenCursor code = context.code();
+    boolean load() {
         int into = code.isAny(verb + 1, "DATA", "XML") ? code.indexOf(verb, end, "INTO") : -1;
         if (into < 0) {
             return false;
         }
         Optional<TableNames.Found> table = TableNames.at(code, code.is(into + 1, "TABLE") ? into + 2 : into + 1);
-        table.ifPresent(
-                t -> addNeverFenced(context, verb, end, t, code.is(verb + 1, "XML") ? "LOAD XML" : "LOAD DATA"));
+        table.ifPresent(t -> addNeverFenced(t, code.is(verb + 1, "XML") ? "LOAD XML" : "LOAD DATA"));
         return table.isPresent();
     }
 
     /** Parses SQL Server's {@code BULK INSERT t FROM …}. */
-    static boolean bulkInsert(ParseContext context, int verb, int end) {
-        TokenCursor code = context.code();
+    boolean bulkInsert() {
         Optional<TableNames.Found> table =
                 code.is(verb + 1, "INSERT") ? TableNames.at(code, verb + 2) : Optional.empty();
-        table.ifPresent(t -> addNeverFenced(context, verb, end, t, "BULK INSERT"));
+        table.ifPresent(t -> addNeverFenced(t, "BULK INSERT"));
         return table.isPresent();
     }
 
     /** Parses {@code INSERT BULK t (sku varchar(40), …)}, which SQL Server clients send to start a bulk load. */
-    static boolean insertBulk(ParseContext context, int verb, int end) {
-        TokenCursor code = context.code();
+    boolean insertBulk() {
         Optional<TableNames.Found> table = code.is(verb + 1, "BULK") ? TableNames.at(code, verb + 2) : Optional.empty();
         boolean isBulkLoad = table.isPresent() && code.closing(table.get().end()) > 0;
         if (isBulkLoad) {
-            addNeverFenced(context, verb, end, table.get(), "INSERT BULK");
+            addNeverFenced(table.get(), "INSERT BULK");
         }
         return isBulkLoad;
     }
@@ -131,20 +123,18 @@ final class BulkWriteParser {
      * Parses Oracle's {@code FLASHBACK TABLE a, b TO SCN 5}, which restores old rows. {@code TO BEFORE DROP} only
      * undoes a DROP and is not a write.
      */
-    static void flashback(ParseContext context, int verb, int end) {
-        TokenCursor code = context.code();
+    void flashback() {
         int to = code.indexOf(verb, end, "TO");
         if (!code.is(verb + 1, "TABLE") || to < 0 || code.is(to + 1, "BEFORE")) {
             return;
         }
         code.ranges(verb + 2, to)
-                .forEach(name -> TableNames.at(code, name.from())
-                        .ifPresent(table -> addNeverFenced(context, verb, end, table, "FLASHBACK TABLE")));
+                .forEach(name ->
+                        TableNames.at(code, name.from()).ifPresent(table -> addNeverFenced(table, "FLASHBACK TABLE")));
     }
 
     /** Parses SQL Server's {@code WRITETEXT t.column pointer value} and {@code UPDATETEXT}. */
-    static void writeText(ParseContext context, int verb, int end) {
-        TokenCursor code = context.code();
+    void writeText() {
         int at = code.is(verb + 1, "BULK") ? verb + 2 : verb + 1;
         TableNames.at(code, at).ifPresent(column -> {
             if (column.name() instanceof Target.Name.Known known) {
@@ -152,9 +142,6 @@ final class BulkWriteParser {
                 Optional<TableName> table = known.table().schema().map(TableName::of);
                 String kind = code.get(verb).value().toUpperCase(Locale.ROOT);
                 table.ifPresent(name -> addNeverFenced(
-                        context,
-                        verb,
-                        end,
                         new TableNames.Found(
                                 new Target.Name.Known(name), Optional.empty(), column.start(), column.end()),
                         kind));
@@ -166,8 +153,7 @@ final class BulkWriteParser {
      * Parses the SQLite shell's {@code .import [options] file t}. The line is split as plain text, because the SQL
      * lexer would take an option that starts with two dashes for a comment.
      */
-    static void sqliteImport(ParseContext context) {
-        TokenCursor code = context.code();
+    void sqliteImport() {
         Tokens tokens = code.tokens();
         String line = tokens.text().chars().substring(code.get(1).end(), tokens.end());
         String[] words = line.strip().split("\\s+", -1);
@@ -183,8 +169,7 @@ final class BulkWriteParser {
      * Adds a write for {@code SELECT … INTO t} if it creates the table {@code t}. Depending on the database and on
      * whether it is in a routine, INTO may assign a variable instead.
      */
-    static void selectInto(ParseContext context, int verb, int end) {
-        TokenCursor code = context.code();
+    void selectInto() {
         if (!context.dialect().selectIntoCreatesTable(context.procedural())) {
             return;
         }
@@ -201,12 +186,11 @@ final class BulkWriteParser {
         Optional<TableNames.Found> table = TableNames.at(code, at);
         boolean several = table.isPresent() && code.is(table.get().end(), ",");
         table.filter(t -> !several && !isTemporary(t))
-                .ifPresent(t -> addCreatedTable(context, verb, end, t, new Range(verb, end), "SELECT … INTO"));
+                .ifPresent(t -> addCreatedTable(t, new Range(verb, end), "SELECT … INTO"));
     }
 
     /** Parses {@code CREATE TABLE t AS SELECT …}. {@code kindAt} is the index of the keyword TABLE. */
-    static void createTableAs(ParseContext context, int verb, int kindAt, int end) {
-        TokenCursor code = context.code();
+    void createTableAs(int kindAt) {
         boolean temporary = code.find(verb, kindAt, "TEMP", "TEMPORARY") < kindAt;
         int at = kindAt + 1;
         if (code.is(at, "IF")) {
@@ -221,13 +205,11 @@ final class BulkWriteParser {
                 || (code.is(query, "AS") && code.isAny(query + 1, "SELECT", "WITH", "VALUES", "TABLE", "EXECUTE", "("));
         if (selects) {
             Range source = new Range(code.is(query, "AS") ? query + 1 : query, end);
-            addCreatedTable(context, verb, end, table.get(), source, "CREATE TABLE … AS");
+            addCreatedTable(table.get(), source, "CREATE TABLE … AS");
         }
     }
 
-    private static void addCreatedTable(
-            ParseContext context, int verb, int end, TableNames.Found table, Range source, String kind) {
-        TokenCursor code = context.code();
+    private void addCreatedTable(TableNames.Found table, Range source, String kind) {
         Tokens whole = code.part(verb, end);
         Target target = context.target(table, Optional.empty());
         Range query = code.withoutParentheses(source);
@@ -250,8 +232,8 @@ final class BulkWriteParser {
                 && known.table().name().startsWith("#");
     }
 
-    static void addNeverFenced(ParseContext context, int verb, int end, TableNames.Found table, String kind) {
+    void addNeverFenced(TableNames.Found table, String kind) {
         context.add(new Write.NeverFenced(
-                context.code().part(verb, end), context.writeScope(), context.target(table, Optional.empty()), kind));
+                code.part(verb, end), context.writeScope(), context.target(table, Optional.empty()), kind));
     }
 }

@@ -16,19 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Parses all forms of DELETE. */
-final class DeleteParser {
-
-    private final ParseContext context;
-    private final TokenCursor code;
-    private final int verb;
-    private final int end;
-
-    DeleteParser(ParseContext context, int verb, int end) {
-        this.context = context;
-        this.code = context.code();
-        this.verb = verb;
-        this.end = end;
-    }
+record DeleteParser(ParseContext context, TokenCursor code, int verb, int end) {
 
     /** Adds the writes of the DELETE from {@code verb} to {@code end}. Returns false if it is not a valid DELETE. */
     boolean parse() {
@@ -131,11 +119,9 @@ final class DeleteParser {
     }
 
     private void addWrite(WriteTarget written, int where) {
-        Optional<Tokens> condition = where < 0
-                ? Optional.empty()
-                : Optional.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, end)));
+        Optional<Tokens> condition = UpdateParser.condition(code, where, end);
         Tokens at = code.part(verb, end);
-        if (condition.isPresent() && UpdateParser.isCursor(condition.get())) {
+        if (UpdateParser.isCursor(condition)) {
             context.add(new Write.NeverFenced(at, context.writeScope(), written.target(), "WHERE CURRENT OF"));
             return;
         }

@@ -17,26 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Parses all forms of INSERT, REPLACE and UPSERT. */
-final class InsertParser {
-
-    private final ParseContext context;
-    private final TokenCursor code;
-    private final int verb;
-    private final int end;
-
-    InsertParser(ParseContext context, int verb, int end) {
-        this.context = context;
-        this.code = context.code();
-        this.verb = verb;
-        this.end = end;
-    }
+record InsertParser(ParseContext context, TokenCursor code, int verb, int end) {
 
     /** Adds the writes of the statement from {@code verb} to {@code end}. Returns false if it is not a valid insert. */
     boolean parse() {
         if (StatementStarts.isMultiTableInsert(code, verb)) {
             return MultiTableInsertParser.parse(context, verb, end);
         }
-        if (BulkWriteParser.insertBulk(context, verb, end)) {
+        if (new BulkWriteParser(context, code, verb, end).insertBulk()) {
             return true;
         }
         boolean replaces = !code.is(verb, "INSERT");

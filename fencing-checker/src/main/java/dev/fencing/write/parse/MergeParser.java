@@ -12,19 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Parses all forms of MERGE. */
-final class MergeParser {
-
-    private final ParseContext context;
-    private final TokenCursor code;
-    private final int verb;
-    private final int end;
-
-    MergeParser(ParseContext context, int verb, int end) {
-        this.context = context;
-        this.code = context.code();
-        this.verb = verb;
-        this.end = end;
-    }
+record MergeParser(ParseContext context, TokenCursor code, int verb, int end) {
 
     /** Adds the write of the MERGE from {@code verb} to {@code end}. Returns false if it is not a valid MERGE. */
     boolean parse() {
@@ -74,7 +62,7 @@ final class MergeParser {
         if (source == end || code.isAny(source, "WHEN", "THEN")) {
             return false;
         }
-        BulkWriteParser.addNeverFenced(context, verb, end, table, "MERGE … KEY");
+        new BulkWriteParser(context, code, verb, end).addNeverFenced(table, "MERGE … KEY");
         return true;
     }
 

@@ -56,38 +56,34 @@ final class ParseContext {
 
     /** Creates the context for a top-level statement. */
     ParseContext(TokenCursor code, WriteScope writeScope, Batch batch) {
+        this(code, writeScope, 0, batch, new ArrayList<>(), new ArrayList<>(), new HashMap<>());
+    }
+
+    private ParseContext(
+            TokenCursor code,
+            WriteScope writeScope,
+            int level,
+            Batch batch,
+            List<Write> writes,
+            List<NestedSql> executed,
+            Map<Tokens, Tokens> withClauses) {
         this.code = code;
         this.ends = new StatementEnds(code);
         this.hasHoles = code.tokens().has(TokenKind.HOLE);
         this.lastUnclosed = lastUnclosed(code);
         this.writeScope = writeScope;
-        this.level = 0;
-        this.batch = batch;
-        this.writes = new ArrayList<>();
-        this.executed = new ArrayList<>();
-        this.withClauses = new HashMap<>();
-    }
-
-    private ParseContext(ParseContext outer, TokenCursor code, int level, Batch batch, List<NestedSql> executed) {
-        this.code = code;
-        this.ends = new StatementEnds(code);
-        this.hasHoles = code.tokens().has(TokenKind.HOLE);
-        this.lastUnclosed = lastUnclosed(code);
-        this.writeScope = outer.writeScope;
         this.level = level;
         this.batch = batch;
-        this.writes = outer.writes;
+        this.writes = writes;
         this.executed = executed;
-        this.withClauses = outer.withClauses;
+        this.withClauses = withClauses;
     }
 
     /**
      * Returns a context for parsing other tokens of the same statement. Its writes are added to this context's result.
      */
     ParseContext over(TokenCursor other, WriteScope scope) {
-        ParseContext context = new ParseContext(this, other, level, batch, executed);
-        context.setScope(scope);
-        return context;
+        return new ParseContext(other, scope, level, batch, writes, executed, withClauses);
     }
 
     /**
@@ -103,14 +99,8 @@ final class ParseContext {
             add(new Write.Unread(Tokens.opaque(content, 0, content.length()), inside, limit.get()));
             return Optional.empty();
         }
-        ParseContext inner = new ParseContext(
-                this,
-                TokenCursor.of(Lexer.tokens(content, dialect()), dialect()),
-                level + 1,
-                shared,
-                new ArrayList<>());
-        inner.setScope(inside);
-        return Optional.of(inner);
+        TokenCursor inner = TokenCursor.of(Lexer.tokens(content, dialect()), dialect());
+        return Optional.of(new ParseContext(inner, inside, level + 1, shared, writes, new ArrayList<>(), withClauses));
     }
 
     /**
@@ -170,9 +160,9 @@ final class ParseContext {
         writeScope = other;
     }
 
-    /** Returns the common table expressions in scope, by name. */
-    Map<String, CommonTable> ctes() {
-        return ctes;
+    /** Returns the common table expression that a FROM item names, if any. */
+    Optional<CommonTable> cte(JoinedTables.Item item) {
+        return item.table().flatMap(TableNames.Found::simple).map(ctes::get);
     }
 
     void add(Write write) {

@@ -108,11 +108,7 @@ final class QueryTargets {
             select.items().stream()
                     .filter(i -> candidates.size() > 1 && !isOf(item, i))
                     .forEach(i -> i.name().ifPresent(hidden::add));
-            Optional<Tokens> inner = item.subquery()
-                    .or(() -> item.table()
-                            .flatMap(TableNames.Found::simple)
-                            .map(context.ctes()::get)
-                            .map(WithClause.CommonTable::query));
+            Optional<Tokens> inner = item.subquery().or(() -> context.cte(item).map(WithClause.CommonTable::query));
             if (inner.isPresent() && !inner.get().equals(query)) {
                 addQuery(
                         item,
@@ -131,9 +127,7 @@ final class QueryTargets {
 
     /** Returns the column list of {@code (SELECT …) q (a, b)} or {@code WITH q (a, b) AS …}; empty if there is none. */
     private List<String> columnList(Item item) {
-        return item.table()
-                .flatMap(TableNames.Found::simple)
-                .map(context.ctes()::get)
+        return context.cte(item)
                 .map(WithClause.CommonTable::columns)
                 .orElseGet(() -> item.source().columns());
     }

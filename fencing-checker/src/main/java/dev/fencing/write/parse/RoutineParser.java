@@ -113,7 +113,7 @@ final class RoutineParser {
     private Result table(int at, int kind) {
         int end = context.endOf(at);
         if (code.is(at, "CREATE")) {
-            BulkWriteParser.createTableAs(context, at, kind, end);
+            new BulkWriteParser(context, code, at, end).createTableAs(kind);
         } else {
             AlterTableWriteParser.parse(context, at, kind, end);
         }

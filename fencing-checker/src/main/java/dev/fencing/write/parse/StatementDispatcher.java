@@ -115,11 +115,11 @@ final class StatementDispatcher {
             if (code.is(2, "(")) {
                 return 2;
             }
-            BulkWriteParser.copy(context, 1, code.size());
+            new BulkWriteParser(context, code, 1, code.size()).copy();
             return code.size();
         }
         if (code.is(0, ".") && code.is(1, "import")) {
-            BulkWriteParser.sqliteImport(context);
+            new BulkWriteParser(context, code, 1, code.size()).sqliteImport();
             return code.size();
         }
         if (context.level() == 0 && ShellCommandParser.isCommand(code)) {
@@ -262,7 +262,7 @@ final class StatementDispatcher {
             case 'S', 'V' -> {
                 if (verb.is("SELECT") || verb.is("VALUES")) {
                     statementEnd = context.endOf(i);
-                    BulkWriteParser.selectInto(context, i, statementEnd);
+                    new BulkWriteParser(context, code, i, statementEnd).selectInto();
                     return i;
                 }
             }
@@ -280,14 +280,14 @@ final class StatementDispatcher {
         // report.
         context.takeExceeded();
         boolean found = switch (upper(i)) {
-            case "UPDATE" -> new UpdateParser(context, i, end).parse();
-            case "DELETE" -> new DeleteParser(context, i, end).parse();
-            case "INSERT", "REPLACE", "UPSERT" -> new InsertParser(context, i, end).parse();
-            case "MERGE" -> new MergeParser(context, i, end).parse();
-            case "TRUNCATE" -> BulkWriteParser.truncate(context, i, end);
-            case "COPY" -> BulkWriteParser.copy(context, i, end);
-            case "LOAD" -> BulkWriteParser.load(context, i, end);
-            case "BULK" -> BulkWriteParser.bulkInsert(context, i, end);
+            case "UPDATE" -> new UpdateParser(context, code, i, end).parse();
+            case "DELETE" -> new DeleteParser(context, code, i, end).parse();
+            case "INSERT", "REPLACE", "UPSERT" -> new InsertParser(context, code, i, end).parse();
+            case "MERGE" -> new MergeParser(context, code, i, end).parse();
+            case "TRUNCATE" -> new BulkWriteParser(context, code, i, end).truncate();
+            case "COPY" -> new BulkWriteParser(context, code, i, end).copy();
+            case "LOAD" -> new BulkWriteParser(context, code, i, end).load();
+            case "BULK" -> new BulkWriteParser(context, code, i, end).bulkInsert();
             default -> false;
         };
         context.takeExceeded().ifPresent(limit -> context.unread(code.part(i, end), limit));
@@ -325,45 +325,26 @@ final class StatementDispatcher {
     }
 
     private int parseOtherStatement(int i) {
-        return switch (upper(i)) {
-            case "EXPLAIN", "DESCRIBE", "DESC", "ANALYZE", "ANALYSE" -> parseExplain(i);
+        int next = i;
+        switch (upper(i)) {
+            case "EXPLAIN", "DESCRIBE", "DESC", "ANALYZE", "ANALYSE" -> next = parseExplain(i);
             case "CREATE", "ALTER" -> {
                 RoutineParser.Result parsed = routines.parse(i);
                 statementEnd = Math.max(statementEnd, parsed.statementEnd());
-                yield parsed.resumeAt();
+                next = parsed.resumeAt();
             }
-            case "PROCEDURE", "FUNCTION" -> {
-                routines.enterNestedRoutine(i);
-                yield i;
-            }
-            case "DO" -> routines.parseDoBlock(i);
-            case "FOR" -> {
-                LoopVariables.parse(context, i);
-                yield i;
-            }
-            case "DECLARE", "BEGIN" -> {
-                routines.enterAnonymousBlock(i);
-                yield i;
-            }
-            case "GRANT", "REVOKE", "DENY", "COMMENT", "LOCK", "DROP", "VACUUM" -> context.endOf(i);
-            case "PREPARE", "EXECUTE", "EXEC" -> {
-                dynamic.parseStatement(i);
-                yield i;
-            }
-            case "SET" -> {
-                parseSetStatement(i);
-                yield i;
-            }
-            case "FLASHBACK" -> {
-                BulkWriteParser.flashback(context, i, context.endOf(i));
-                yield i;
-            }
-            case "WRITETEXT", "UPDATETEXT" -> {
-                BulkWriteParser.writeText(context, i, context.endOf(i));
-                yield i;
-            }
-            default -> i;
-        };
+            case "PROCEDURE", "FUNCTION" -> routines.enterNestedRoutine(i);
+            case "DO" -> next = routines.parseDoBlock(i);
+            case "FOR" -> LoopVariables.parse(context, i);
+            case "DECLARE", "BEGIN" -> routines.enterAnonymousBlock(i);
+            case "GRANT", "REVOKE", "DENY", "COMMENT", "LOCK", "DROP", "VACUUM" -> next = context.endOf(i);
+            case "PREPARE", "EXECUTE", "EXEC" -> dynamic.parseStatement(i);
+            case "SET" -> parseSetStatement(i);
+            case "FLASHBACK" -> new BulkWriteParser(context, code, i, context.endOf(i)).flashback();
+            case "WRITETEXT", "UPDATETEXT" -> new BulkWriteParser(context, code, i, context.endOf(i)).writeText();
+            default -> {}
+        }
+        return next;
     }
 
     /** Parses MariaDB's {@code SET STATEMENT setting = value FOR DELETE …}. */

@@ -12,19 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Parses all forms of UPDATE. */
-final class UpdateParser {
-
-    private final ParseContext context;
-    private final TokenCursor code;
-    private final int verb;
-    private final int end;
-
-    UpdateParser(ParseContext context, int verb, int end) {
-        this.context = context;
-        this.code = context.code();
-        this.verb = verb;
-        this.end = end;
-    }
+record UpdateParser(ParseContext context, TokenCursor code, int verb, int end) {
 
     /** Adds the writes of the UPDATE from {@code verb} to {@code end}. Returns false if it is not a valid UPDATE. */
     boolean parse() {
@@ -60,9 +48,7 @@ final class UpdateParser {
         JoinedTables joined = from >= 0 && (where < 0 || from < where)
                 ? context.from(from + 1, where < 0 ? end : where)
                 : new JoinedTables(List.of(), afterSet);
-        Optional<Tokens> condition = where < 0
-                ? Optional.empty()
-                : Optional.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, end)));
+        Optional<Tokens> condition = condition(code, where, end);
         List<Assignment> assignments = AssignmentParser.parse(code, set + 1, afterSet);
         for (WriteTarget written : WriteTarget.ofUpdate(context, targets, joined, assignments)) {
             addWrite(written, assignments, condition, replaces);
@@ -73,12 +59,9 @@ final class UpdateParser {
 
     private void addWrite(WriteTarget written, List<Assignment> assignments, Optional<Tokens> where, boolean replaces) {
         Tokens at = code.part(verb, end);
-        if (replaces) {
-            context.add(new Write.NeverFenced(at, context.writeScope(), written.target(), "UPDATE OR REPLACE"));
-            return;
-        }
-        if (where.isPresent() && isCursor(where.get())) {
-            context.add(new Write.NeverFenced(at, context.writeScope(), written.target(), "WHERE CURRENT OF"));
+        if (replaces || isCursor(where)) {
+            String kind = replaces ? "UPDATE OR REPLACE" : "WHERE CURRENT OF";
+            context.add(new Write.NeverFenced(at, context.writeScope(), written.target(), kind));
             return;
         }
         List<Assignment> own = written.assignments(assignments);
@@ -91,8 +74,15 @@ final class UpdateParser {
                 context.withCtes(written.others(), written.target())));
     }
 
-    static boolean isCursor(Tokens where) {
-        return where.is(0, "CURRENT") && where.is(1, "OF");
+    /** Returns the condition after the WHERE at {@code where}, which is negative if there is none. */
+    static Optional<Tokens> condition(TokenCursor code, int where, int end) {
+        return where < 0
+                ? Optional.empty()
+                : Optional.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, end)));
+    }
+
+    static boolean isCursor(Optional<Tokens> where) {
+        return where.isPresent() && where.get().is(0, "CURRENT") && where.get().is(1, "OF");
     }
 
     private int afterModifiers(int from) {

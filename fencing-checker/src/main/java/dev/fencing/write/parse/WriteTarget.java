@@ -194,19 +194,13 @@ record WriteTarget(
     }
 
     private static boolean isTable(ParseContext context, Item item) {
-        return item.table().isPresent()
-                && item.table()
-                        .flatMap(TableNames.Found::simple)
-                        .map(context.ctes()::get)
-                        .isEmpty();
+        return item.table().isPresent() && context.cte(item).isEmpty();
     }
 
     private static Set<String> namesOf(Item item) {
         Set<String> names = new LinkedHashSet<>();
         item.alias().ifPresent(names::add);
-        if (item.table().isPresent() && item.table().get().name() instanceof Target.Name.Known known) {
-            names.add(known.table().name());
-        }
+        item.table().flatMap(TableNames.Found::known).ifPresent(table -> names.add(table.name()));
         return names;
     }
 
@@ -229,7 +223,7 @@ record WriteTarget(
             return;
         }
         TableNames.Found table = item.table().get();
-        Optional<Tokens> cte = table.simple().map(context.ctes()::get).map(WithClause.CommonTable::query);
+        Optional<Tokens> cte = context.cte(item).map(WithClause.CommonTable::query);
         if (cte.isPresent() && context.dialect().updatesThroughQueries()) {
             QueryTargets.resolve(
                     context, item, cte.get(), item.alias().or(table::simple), assigned, conditions, others, into);
