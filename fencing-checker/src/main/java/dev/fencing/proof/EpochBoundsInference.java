@@ -309,11 +309,8 @@ public final class EpochBoundsInference {
      * name proves nothing about the epoch, so it need not be parsed.
      */
     private boolean mentions(Tokens tokens) {
-        return tokens.list().stream()
-                .anyMatch(token -> token.isName()
-                        && (token.value().equalsIgnoreCase(scope.epoch())
-                                || token.value()
-                                        .equalsIgnoreCase(scope.sequence().orElse(scope.epoch()))));
+        return tokens.mentions(scope.epoch())
+                || scope.sequence().filter(tokens::mentions).isPresent();
     }
 
     /** Whether the value is the row's epoch, possibly wrapped in COALESCE or an equivalent. */

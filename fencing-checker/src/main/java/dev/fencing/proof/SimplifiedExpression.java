@@ -7,7 +7,6 @@ import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +92,7 @@ public final class SimplifiedExpression {
         return switch (name.charAt(0)) {
             case 'p' -> new Term.Parameter(tokens.get(index));
             case 'h' -> new Term.Hole(tokens.get(index));
-            case 'v' -> new Term.Incoming(tokens.get(index + 2).value().toLowerCase(Locale.ROOT));
+            case 'v' -> new Term.Incoming(tokens.get(index + 2).lowerCase());
             case 'q' -> new Term.Query();
             default -> new Term.Other();
         };
@@ -139,7 +138,7 @@ public final class SimplifiedExpression {
      */
     private static boolean isUnsupported(Tokens tokens, int i) {
         Token token = tokens.get(i);
-        if (UNSUPPORTED.contains(token.value().toUpperCase(Locale.ROOT)) && token.kind() != TokenKind.STRING) {
+        if (UNSUPPORTED.contains(token.upperCase()) && token.kind() != TokenKind.STRING) {
             return true;
         }
         boolean outerJoin = tokens.is(i, "(") && tokens.is(i + 1, "+") && tokens.is(i + 2, ")");

@@ -146,7 +146,7 @@ public final class TermParser {
         if (token.is("DEFAULT")) {
             return new Term.Default();
         }
-        return new Term.Column(List.of(), token.value().toLowerCase(Locale.ROOT));
+        return new Term.Column(List.of(), token.lowerCase());
     }
 
     private static @Nullable Term dottedName(Tokens value) {
@@ -159,7 +159,7 @@ public final class TermParser {
                 return null;
             }
             if (i % 2 == 0) {
-                names.add(value.get(i).value().toLowerCase(Locale.ROOT));
+                names.add(value.get(i).lowerCase());
             }
         }
         int last = names.size() - 1;

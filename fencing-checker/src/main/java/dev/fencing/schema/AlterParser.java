@@ -8,7 +8,6 @@ import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -87,9 +86,8 @@ final class AlterParser {
                 // Skip the word CHECK or NOCHECK in SQL Server's ALTER TABLE t WITH CHECK ADD ...
                 action.skip();
             }
-            Optional<String> keyword = action.peek()
-                    .filter(t -> t.kind() == TokenKind.WORD)
-                    .map(t -> t.value().toUpperCase(Locale.ROOT));
+            Optional<String> keyword =
+                    action.peek().filter(t -> t.kind() == TokenKind.WORD).map(Token::upperCase);
             if (keyword.filter(VERBS::contains).isPresent()) {
                 verb = keyword.get();
                 action.skip();
@@ -213,9 +211,7 @@ final class AlterParser {
      * 0}.
      */
     private static boolean replacesValues(String column, Tokens type) {
-        boolean converts = type.hasAny("USING");
-        return converts
-                && type.list().stream().noneMatch(t -> t.isName() && t.value().equalsIgnoreCase(column));
+        return type.hasAny("USING") && !type.mentions(column);
     }
 
     /**

@@ -8,7 +8,6 @@ import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -187,7 +186,7 @@ final class ColumnParser {
         List<Token> type = type(cursor);
         Optional<Boolean> nullable = Optional.empty();
         List<ForeignKey> foreignKeys = new ArrayList<>();
-        if (!type.isEmpty() && IMPLIES_NOT_NULL.contains(type.get(0).value().toUpperCase(Locale.ROOT))) {
+        if (!type.isEmpty() && IMPLIES_NOT_NULL.contains(type.get(0).upperCase())) {
             nullable = Optional.of(false);
         }
         Optional<String> constraint = Optional.empty();
@@ -239,7 +238,7 @@ final class ColumnParser {
         while (!cursor.atEnd()) {
             boolean ends = cursor.peek()
                     .filter(t -> t.kind() == TokenKind.WORD)
-                    .filter(t -> AFTER_TYPE.contains(t.value().toUpperCase(Locale.ROOT)))
+                    .filter(t -> AFTER_TYPE.contains(t.upperCase()))
                     .isPresent();
             if (ends || cursor.sees(";")) {
                 break;

@@ -3,7 +3,6 @@ package dev.fencing.schema;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalDouble;
 
 /**
@@ -34,7 +33,7 @@ public record DataType(String name, OptionalDouble digits) {
                     || name.charAt(name.length() - 1) == '('
                     || name.charAt(name.length() - 1) == '.'
                     || token.kind() == TokenKind.SYMBOL;
-            name.append(joins ? "" : " ").append(token.value().toUpperCase(Locale.ROOT));
+            name.append(joins ? "" : " ").append(token.upperCase());
         }
         return new DataType(name.toString(), digits(tokens));
     }
@@ -54,7 +53,7 @@ public record DataType(String name, OptionalDouble digits) {
         }
         // Only the type's first word counts. A following UNSIGNED is ignored, because it does not change the number of
         // bits.
-        double digits = switch (tokens.get(at).value().toUpperCase(Locale.ROOT)) {
+        double digits = switch (tokens.get(at).upperCase()) {
             case "TINYINT", "INT1" -> 2.1;
             case "SMALLINT", "INT2", "SMALLSERIAL", "SERIAL2", "YEAR" -> 4.51;
             case "MEDIUMINT", "INT3", "MIDDLEINT" -> 6.92;

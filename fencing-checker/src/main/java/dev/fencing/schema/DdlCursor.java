@@ -7,7 +7,6 @@ import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** A cursor over the tokens of a DDL statement. A {@code take} method consumes nothing unless it matches. */
@@ -111,7 +110,7 @@ final class DdlCursor {
         if (atEnd() || !tokens.get(at).isName()) {
             return Optional.empty();
         }
-        return Optional.of(tokens.get(at++).value().toLowerCase(Locale.ROOT));
+        return Optional.of(tokens.get(at++).lowerCase());
     }
 
     /** Consumes a parenthesised group and returns the tokens inside it. */

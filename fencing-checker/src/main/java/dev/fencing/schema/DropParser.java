@@ -5,7 +5,6 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Parses {@code DROP} of one or more tables, views, synonyms, routines, triggers or rules. */
@@ -62,7 +61,7 @@ final class DropParser {
                     break;
                 }
                 if (!token.is("IN") && !token.is("INOUT") && !token.is("VARIADIC")) {
-                    text.append(text.isEmpty() ? "" : " ").append(token.value().toLowerCase(Locale.ROOT));
+                    text.append(text.isEmpty() ? "" : " ").append(token.lowerCase());
                 }
             }
             // PostgreSQL ignores OUT parameters when it resolves overloads.

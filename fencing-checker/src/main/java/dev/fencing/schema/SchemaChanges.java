@@ -14,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -192,12 +191,12 @@ public final class SchemaChanges {
     }
 
     private static void change(Tokens part, int object, Dialect dialect, List<SchemaChange> into) {
-        String kind = part.get(object).value().toUpperCase(Locale.ROOT);
+        String kind = part.get(object).upperCase();
         DdlCursor cursor = new DdlCursor(part);
         while (cursor.position() <= object) {
             cursor.skip();
         }
-        switch (part.get(0).value().toUpperCase(Locale.ROOT)) {
+        switch (part.get(0).upperCase()) {
             case "CREATE" -> CreateParser.parse(part, kind, isTemporary(part, object), cursor, dialect, into);
             case "ALTER" -> AlterParser.parse(part, kind, cursor, dialect, into);
             case "DROP" -> DropParser.parse(part, kind, cursor, into);
@@ -209,16 +208,14 @@ public final class SchemaChanges {
     private static int objectAt(Tokens tokens, int at) {
         boolean begins = tokens.is(at, "CREATE") || tokens.is(at, "ALTER") || tokens.is(at, "DROP");
         if (!begins
-                || (at > 0
-                        && BEFORE_NON_STATEMENT.contains(
-                                tokens.get(at - 1).value().toUpperCase(Locale.ROOT)))) {
+                || (at > 0 && BEFORE_NON_STATEMENT.contains(tokens.get(at - 1).upperCase()))) {
             return -1;
         }
         int limit = Math.min(tokens.size(), at + MAX_MODIFIERS);
         boolean definer = false;
         for (int i = at + 1; i < limit; i++) {
             Token token = tokens.get(i);
-            String word = token.value().toUpperCase(Locale.ROOT);
+            String word = token.upperCase();
             if (token.kind() == TokenKind.WORD && OBJECTS.contains(word)) {
                 return i;
             }

@@ -67,8 +67,7 @@ public record BoundValue(
 
         /** For internal use: returns the constant that is bound to each parameter of the query, where that is known. */
         public List<Optional<Constant>> constants() {
-            return query.list().stream()
-                    .filter(token -> token.kind() == TokenKind.PARAMETER)
+            return query.parameters()
                     .map(token -> bound.apply(token).flatMap(BoundValue::constant))
                     .toList();
         }

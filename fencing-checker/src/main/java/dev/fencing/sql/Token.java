@@ -1,5 +1,7 @@
 package dev.fencing.sql;
 
+import java.util.Locale;
+
 /**
  * One SQL token.
  *
@@ -43,5 +45,15 @@ public record Token(TokenKind kind, int start, int end, String value) {
     /** Returns whether this can be a name: an unquoted word (which may be a keyword) or a quoted name. */
     public boolean isName() {
         return kind == TokenKind.WORD || kind == TokenKind.QUOTED_NAME;
+    }
+
+    /** For internal use: returns the value in upper case, as keywords are listed. */
+    public String upperCase() {
+        return value.toUpperCase(Locale.ROOT);
+    }
+
+    /** For internal use: returns the value in lower case, as names are compared. */
+    public String lowerCase() {
+        return value.toLowerCase(Locale.ROOT);
     }
 }

@@ -1,7 +1,7 @@
 package dev.fencing.sql;
 
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A sequence of tokens, such as a statement or clause, with its text. Immutable; slices share one list.
@@ -74,12 +74,25 @@ public final class Tokens {
 
     /** Returns whether any token is one of the keywords or symbols. */
     public boolean hasAny(String... keywords) {
-        for (int i = 0, size = size(); i < size; i++) {
+        return find(0, keywords) < size();
+    }
+
+    /**
+     * For internal use: returns the index of the first of the keywords or symbols at or after {@code from}, also inside
+     * brackets, or {@link #size()} if there is none.
+     */
+    public int find(int from, String... keywords) {
+        for (int i = from, size = size(); i < size; i++) {
             if (isAny(i, keywords)) {
-                return true;
+                return i;
             }
         }
-        return false;
+        return size();
+    }
+
+    /** For internal use: returns whether any word or quoted name is {@code name}, ignoring case. */
+    public boolean mentions(String name) {
+        return tokens.stream().anyMatch(token -> token.isName() && token.value().equalsIgnoreCase(name));
     }
 
     /** Returns whether any token has the given kind. */
@@ -115,12 +128,22 @@ public final class Tokens {
      * {@code epoch}. A {@code ?} has no name, so it is named after its offset, as in "? at 42".
      */
     public String nameOf(Token token) {
-        String name = token.value().toLowerCase(Locale.ROOT);
+        String name = token.lowerCase();
         if (token.kind() == TokenKind.PARAMETER && name.isEmpty()) {
             return "? at " + token.start();
         }
         boolean marked = token.kind() == TokenKind.PARAMETER && text.chars().charAt(token.start()) == '@';
         return marked ? "@" + name : name;
+    }
+
+    /** For internal use: returns the {@linkplain #nameOf name} of each token. */
+    public Stream<String> names() {
+        return tokens.stream().map(this::nameOf);
+    }
+
+    /** For internal use: returns the bind parameters and variables, in order. */
+    public Stream<Token> parameters() {
+        return tokens.stream().filter(token -> token.kind() == TokenKind.PARAMETER);
     }
 
     public List<Token> list() {

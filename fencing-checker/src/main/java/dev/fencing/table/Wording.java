@@ -3,7 +3,6 @@ package dev.fencing.table;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -120,6 +119,6 @@ public record Wording(Optional<TableName> mappedTable, Map<String, String> attri
                         || tokens.isAny(at, "=", "<>", "!=", "(", ",", "IN", "NOT"))) {
             at--;
         }
-        return at < 0 ? "" : tokens.get(at).value().toLowerCase(Locale.ROOT);
+        return at < 0 ? "" : tokens.get(at).lowerCase();
     }
 }

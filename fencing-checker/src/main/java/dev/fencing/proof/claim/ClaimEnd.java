@@ -3,7 +3,6 @@ package dev.fencing.proof.claim;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Write;
 import java.util.List;
@@ -28,8 +27,7 @@ public final class ClaimEnd {
                 .anyMatch(each -> each.value().size() == 1 && each.value().is(0, "NULL"));
         List<BoundValue.Constant> choices = change.to(table.statusColumn())
                 .filter(each -> each.value().size() == 1)
-                .flatMap(each -> each.value().list().stream())
-                .filter(token -> token.kind() == TokenKind.PARAMETER)
+                .flatMap(each -> each.value().parameters())
                 .flatMap(token -> setting.bound().apply(token).stream())
                 .flatMap(value -> value.choices().stream())
                 .toList();

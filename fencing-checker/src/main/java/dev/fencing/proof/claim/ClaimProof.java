@@ -263,8 +263,7 @@ public final class ClaimProof {
         return at.is(0, "COPY")
                 && at.is(open, "(")
                 && cursor.isBalanced()
-                && at.part(open, cursor.groupEnd(open)).list().stream()
-                        .noneMatch(token -> token.isName() && token.value().equalsIgnoreCase(table.epochColumn()));
+                && !at.part(open, cursor.groupEnd(open)).mentions(table.epochColumn());
     }
 
     private static List<Tokens> parts(Condition condition, List<Tokens> on) {

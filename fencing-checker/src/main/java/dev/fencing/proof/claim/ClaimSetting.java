@@ -63,8 +63,8 @@ public record ClaimSetting(
     }
 
     boolean hasPassedValues(Tokens statement) {
-        return statement.list().stream()
-                .filter(token -> token.kind() == TokenKind.PARAMETER)
+        return statement
+                .parameters()
                 .flatMap(token -> bound.apply(token).stream())
                 .anyMatch(value -> value.kind() == BoundValue.Kind.PASSED);
     }

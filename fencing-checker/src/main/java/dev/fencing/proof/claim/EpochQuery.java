@@ -85,9 +85,8 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
         if (source.isEmpty()) {
             boolean session = select.items().stream()
                     .map(SelectItem::value)
-                    .anyMatch(value -> value.list().stream()
-                            .map(value::nameOf)
-                            .anyMatch(name -> OF_SESSION.contains(name) || name.startsWith("@")));
+                    .anyMatch(
+                            value -> value.names().anyMatch(name -> OF_SESSION.contains(name) || name.startsWith("@")));
             Set<String> values = select.items().stream()
                     .flatMap(item -> StoredEpochs.sessionValues(item.value()).stream())
                     .collect(Collectors.toSet());
@@ -98,7 +97,7 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
         boolean rows = false;
         for (int i = 0; i < select.items().size(); i++) {
             SelectItem item = select.items().get(i);
-            named |= item.value().list().stream().map(item.value()::nameOf).anyMatch(table.epochColumn()::equals);
+            named |= item.value().names().anyMatch(table.epochColumn()::equals);
             rows |= item.isStar()
                     || (item.column().isPresent()
                             && item.column().equals(source.get().exposedName()));

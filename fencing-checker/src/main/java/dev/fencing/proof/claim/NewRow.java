@@ -137,7 +137,8 @@ record NewRow(
             case CLEARED -> ClaimVerdict.Sound.UNCLAIMED;
             case GENERATED, BOUND ->
                 new ClaimVerdict.Sound(
-                        Optional.of(Grant.opaque(isCertain(row)).withTickets(TicketValue.parameters(value))),
+                        Optional.of(Grant.opaque(isCertain(row))
+                                .withTickets(value.parameters().toList())),
                         false,
                         List.of(),
                         false);

@@ -15,10 +15,7 @@ import java.util.stream.Stream;
 public record ResultLabels(Tokens statement, ClaimTable table) {
 
     public boolean returnsJobs() {
-        return statement.list().stream()
-                        .map(statement::nameOf)
-                        .anyMatch(table.name().name()::equals)
-                && !items().isEmpty();
+        return statement.names().anyMatch(table.name().name()::equals) && !items().isEmpty();
     }
 
     public boolean hasOnlyKey() {

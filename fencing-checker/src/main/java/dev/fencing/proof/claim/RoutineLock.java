@@ -7,7 +7,6 @@ import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.Select;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -74,7 +73,7 @@ public final class RoutineLock {
         int index = term instanceof Term.Column variable
                 ? variables.indexOf(variable.name())
                 : term instanceof Term.Parameter variable
-                        ? variables.indexOf("@" + variable.token().value().toLowerCase(Locale.ROOT))
+                        ? variables.indexOf("@" + variable.token().lowerCase())
                         : -1;
         return index < 0 ? Optional.empty() : Optional.of(String.valueOf(index + 1));
     }
@@ -89,8 +88,8 @@ public final class RoutineLock {
         found = strict;
         int i = 0;
         while (i < between.size()) {
-            int then = RoutineLocks.find(between, i, "THEN");
-            int end = RoutineLocks.find(between, i, ";");
+            int then = between.find(i, "THEN");
+            int end = between.find(i, ";");
             if (between.is(i, "IF") && then < end) {
                 Tokens test = between.part(i + 1, then);
                 boolean exits = exits(between, then + 1) && between.is(end + 1, "END") && between.is(end + 2, "IF");
@@ -98,7 +97,7 @@ public final class RoutineLock {
                 found |= (i == 0 && Equality.key(test).equals(exits ? List.of("not", "found") : List.of("found")))
                         || (!exits && needsRow(BooleanExpression.of(test, true)));
                 i = exits ? end + 4 : then + 1;
-            } else if (RoutineLocks.find(between, i, "END", "ELSE", "ELSIF", "ELSEIF", "WHEN") < end) {
+            } else if (between.find(i, "END", "ELSE", "ELSIF", "ELSEIF", "WHEN") < end) {
                 found = false;
                 passed.clear();
                 failed.clear();

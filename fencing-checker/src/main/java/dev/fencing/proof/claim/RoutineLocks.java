@@ -40,13 +40,13 @@ public final class RoutineLocks {
         this.code = code;
         this.atomic = atomic;
         this.assignedOnce = Variables.assignedOnce(code);
-        this.firstLoop = find(code, 0, "LOOP", "WHILE", "REPEAT");
+        this.firstLoop = code.find(0, "LOOP", "WHILE", "REPEAT");
         int last = code.size() - 1;
         while (last > firstLoop && !code.is(last, "LOOP") && !code.is(last, "WHILE") && !code.is(last, "REPEAT")) {
             last--;
         }
         this.lastLoop = code.is(last - 1, "END") ? last : code.size();
-        this.commitInLoop = find(code, firstLoop, "COMMIT", "ROLLBACK");
+        this.commitInLoop = code.find(firstLoop, "COMMIT", "ROLLBACK");
     }
 
     public List<RoutineLock> before(Write write) {
@@ -76,7 +76,7 @@ public final class RoutineLocks {
 
     private static boolean mayReleaseLocks(Tokens code, int i) {
         if (code.is(i, "COMMIT") || code.is(i, "ROLLBACK")) {
-            return !code.is(find(code, i, ";") + 1, "RETURN");
+            return !code.is(code.find(i, ";") + 1, "RETURN");
         }
         return code.isAny(i, "CALL", "EXEC", "EXECUTE", "PROCEDURE")
                 || (code.is(i, "EXCEPTION") && code.is(i + 1, "WHEN"));
@@ -86,7 +86,7 @@ public final class RoutineLocks {
         int parenthesis = before.is(start - 1, "(") ? 1 : 0;
         int lead = start - 1 - parenthesis;
         boolean loop = before.is(lead, "IN") && before.is(lead - 2, "FOR");
-        int end = loop ? find(before, start, "LOOP") : find(before, start, ";");
+        int end = loop ? before.find(start, "LOOP") : before.find(start, ";");
         if (end == before.size()
                 || !(loop
                         || before.isAny(
@@ -99,8 +99,8 @@ public final class RoutineLocks {
         // Trust a variable to hold the query's result only if nothing else assigns it. Also exclude a name that the
         // query uses, since in MySQL a variable hides a column of the same name, and INTO @name, since a session
         // variable may keep its value from an earlier call.
-        Set<String> mentioned = query.list().stream().map(query::nameOf).collect(Collectors.toSet());
-        boolean into = find(written, 0, "INTO") < written.size();
+        Set<String> mentioned = query.names().collect(Collectors.toSet());
+        boolean into = written.find(0, "INTO") < written.size();
         List<String> names = targets.stream()
                 .map(code::nameOf)
                 .map(name -> assignedOnce.contains(name)
@@ -115,7 +115,7 @@ public final class RoutineLocks {
                 .filter(branches -> branches.size() == 1)
                 .map(branches -> {
                     RoutineLock lock = new RoutineLock(query, branches.get(0), names);
-                    lock.parseTests(before.part(end + 1, before.size()), find(written, 0, "STRICT") < written.size());
+                    lock.parseTests(before.part(end + 1, before.size()), written.find(0, "STRICT") < written.size());
                     return lock;
                 });
     }
@@ -127,7 +127,7 @@ public final class RoutineLocks {
     private static Tokens withoutTargets(Tokens statement, List<Token> targets) {
         List<Token> query = new ArrayList<>();
         query.add(new Token(TokenKind.WORD, statement.start(), statement.start(), "SELECT"));
-        int from = find(statement, 0, "FROM");
+        int from = statement.find(0, "FROM");
         int i = 1;
         while (i < statement.size()) {
             if (statement.is(i, "INTO")) {
@@ -144,18 +144,5 @@ public final class RoutineLocks {
             }
         }
         return statement.standingFor(query);
-    }
-
-    /**
-     * Returns the index of the first token at or after {@code from} that is one of {@code words}, or
-     * {@code code.size()} if there is none.
-     */
-    static int find(Tokens code, int from, String... words) {
-        for (int i = from; i < code.size(); i++) {
-            if (code.isAny(i, words)) {
-                return i;
-            }
-        }
-        return code.size();
     }
 }

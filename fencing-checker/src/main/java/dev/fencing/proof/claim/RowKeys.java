@@ -3,7 +3,6 @@ package dev.fencing.proof.claim;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Token;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.Query;
@@ -206,8 +205,9 @@ public record RowKeys(
 
     /** Returns the position of a bind parameter among those of its statement, counted from 0. */
     public static int ordinal(Tokens statement, Token parameter) {
-        return (int) statement.list().stream()
-                .filter(token -> token.kind() == TokenKind.PARAMETER && token.start() < parameter.start())
+        return (int) statement
+                .parameters()
+                .filter(token -> token.start() < parameter.start())
                 .count();
     }
 }

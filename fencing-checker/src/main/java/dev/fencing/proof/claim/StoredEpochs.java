@@ -29,8 +29,7 @@ public final class StoredEpochs {
      * value.
      */
     static Set<String> sessionValues(Tokens value) {
-        return value.list().stream()
-                .map(value::nameOf)
+        return value.names()
                 .flatMap(name -> switch (name) {
                     case "nextval", "next", "currval", "lastval", "previous" -> Stream.of("sequence");
                     default -> name.equals("last_insert_id") || name.startsWith("@") ? Stream.of(name) : Stream.empty();

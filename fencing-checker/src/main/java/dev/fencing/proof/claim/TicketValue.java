@@ -3,10 +3,7 @@ package dev.fencing.proof.claim;
 import dev.fencing.proof.Reason;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
-import dev.fencing.sql.Token;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import java.util.List;
 import java.util.Set;
 
 /** What a write stores in the ticket column of a claim table. */
@@ -30,13 +27,6 @@ enum TicketValue {
             return REPEATABLE;
         }
         return RowChange.isCleared(value) ? CLEARED : of(TermParser.parse(StatusValue.withoutCast(value)));
-    }
-
-    /** Returns the parameter of a bound value. */
-    static List<Token> parameters(Tokens value) {
-        return value.list().stream()
-                .filter(each -> each.kind() == TokenKind.PARAMETER)
-                .toList();
     }
 
     /** Returns why a repeatable value is no ticket, worded to follow "because". */

@@ -315,9 +315,7 @@ final class Transition {
                     value -> false,
                     value -> false,
                     stored,
-                    epochs.stream()
-                            .flatMap(each -> TicketValue.parameters(each.value()).stream())
-                            .toList());
+                    epochs.stream().flatMap(each -> each.value().parameters()).toList());
         }
         return new Grant(
                 locked.findsLockedRow(condition),

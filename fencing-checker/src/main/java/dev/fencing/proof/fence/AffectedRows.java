@@ -7,7 +7,6 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -70,7 +69,7 @@ record AffectedRows(List<String> steps, boolean everyOlderRow) {
         List<String> longer = new ArrayList<>(steps);
         longer.add(prefix
                 + inner.list().stream()
-                        .map(token -> token.kind() + ":" + token.value().toLowerCase(Locale.ROOT))
+                        .map(token -> token.kind() + ":" + token.lowerCase())
                         .collect(Collectors.joining(" ")));
         return new AffectedRows(longer, steps.isEmpty() && isOneComparison(inner));
     }

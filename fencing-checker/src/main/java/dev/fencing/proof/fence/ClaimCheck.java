@@ -262,7 +262,7 @@ public record ClaimCheck(Write.ToTable write, ProofRules rules, Declarations dec
     }
 
     private static String words(Tokens tokens) {
-        return tokens.list().stream().map(tokens::nameOf).collect(Collectors.joining(" "));
+        return tokens.names().collect(Collectors.joining(" "));
     }
 
     /**

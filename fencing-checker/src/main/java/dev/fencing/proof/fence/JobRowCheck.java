@@ -79,8 +79,7 @@ public final class JobRowCheck {
     }
 
     private static Result of(ClaimTable table, String name, List<Tokens> where, Returned returned) {
-        if (where.stream()
-                .noneMatch(part -> part.list().stream().map(part::nameOf).anyMatch(table.epochColumn()::equals))) {
+        if (where.stream().noneMatch(part -> part.names().anyMatch(table.epochColumn()::equals))) {
             return new Absent();
         }
         Map<String, Term> required = required(name, where);

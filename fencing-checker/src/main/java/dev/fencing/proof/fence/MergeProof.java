@@ -92,10 +92,7 @@ public final class MergeProof {
     public static boolean hasUnmatched(Tokens statement) {
         for (int i = 0; i + 1 < statement.size(); i++) {
             if (statement.is(i, "NOT") && statement.is(i + 1, "MATCHED")) {
-                int then = i + 2;
-                while (then < statement.size() && !statement.is(then, "THEN")) {
-                    then++;
-                }
+                int then = statement.find(i + 2, "THEN");
                 if (!statement.is(then + 1, "DO")) {
                     return true;
                 }

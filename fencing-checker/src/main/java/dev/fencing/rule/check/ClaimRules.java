@@ -31,7 +31,6 @@ import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
@@ -167,7 +166,7 @@ final class ClaimRules {
             ParsedScript.Step step, Tokens statement, WriteScope scope, ProofRules rules, DeclaredTables tables) {
         List<PendingResult> results = new ArrayList<>();
         for (ClaimTable table : tables.declarations().claims()) {
-            if (statement.list().stream().map(statement::nameOf).noneMatch(table.epochColumn()::equals)) {
+            if (statement.names().noneMatch(table.epochColumn()::equals)) {
                 continue;
             }
             ClaimSetting setting = setting(step, statement, tables);
@@ -211,8 +210,7 @@ final class ClaimRules {
                 .map(values -> values.getOrDefault(table.epochColumn(), List.of()))
                 .orElse(List.of())
                 .stream()
-                .flatMap(value -> value.list().stream())
-                .filter(token -> token.kind() == TokenKind.PARAMETER)
+                .flatMap(Tokens::parameters)
                 .filter(token -> setting.bound()
                         .apply(token)
                         .flatMap(BoundValue::constant)

@@ -55,13 +55,12 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
         if (readsTable
                 && !where.isEmpty()
                 && !where.hasAny("<>", "!=", "NOT")
-                && where.list().stream().map(where::nameOf).noneMatch(table.epochColumn()::equals)) {
+                && where.names().noneMatch(table.epochColumn()::equals)) {
             // Tracing a bound value is expensive, so only those beside the status are asked for.
             protocols.addPoll(
                     name(),
                     BooleanExpression.conjuncts(where).stream()
-                            .filter(part ->
-                                    part.list().stream().map(part::nameOf).anyMatch(table.statusColumn()::equals))
+                            .filter(part -> part.names().anyMatch(table.statusColumn()::equals))
                             .flatMap(part -> literals(part, setting).stream())
                             .toList());
         }

@@ -47,7 +47,7 @@ record RejectedJobWrite(
         }
         return Condition.partsOf(declared.write()).stream()
                 .flatMap(part -> BooleanExpression.conjuncts(part).stream())
-                .filter(part -> part.list().stream().map(part::nameOf).anyMatch(target.statusColumn()::equals))
+                .filter(part -> part.names().anyMatch(target.statusColumn()::equals))
                 .flatMap(part -> ProtocolRules.literals(part, setting).stream())
                 .distinct()
                 .filter(status -> ClaimProof.check(declared.write(), holding(status), declared.proofRules(), setting)

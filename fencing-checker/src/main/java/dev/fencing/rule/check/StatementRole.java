@@ -119,9 +119,7 @@ public record StatementRole(
             result = JobRowCheck.of(writes.get(0), declarations);
         }
         boolean namesClaims = declarations.claims().stream()
-                .anyMatch(table -> tokens.list().stream()
-                        .map(tokens::nameOf)
-                        .anyMatch(table.name().name()::equals));
+                .anyMatch(table -> tokens.names().anyMatch(table.name().name()::equals));
         boolean readsClaims = isQuery && namesClaims;
         boolean locksClaims = namesClaims && (!isQuery || isLocked || TableReads.locksRows(sql));
         Optional<TableName> checkedTable = writes.stream()

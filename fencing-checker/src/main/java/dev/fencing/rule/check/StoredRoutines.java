@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -66,7 +65,7 @@ final class StoredRoutines {
         Tokens tokens = step.statement().tokens();
         for (int i = 0; i < tokens.size(); i++) {
             if (mayBeCall(tokens, i)) {
-                for (Routine routine : byName.getOrDefault(tokens.get(i).value().toLowerCase(Locale.ROOT), List.of())) {
+                for (Routine routine : byName.getOrDefault(tokens.get(i).lowerCase(), List.of())) {
                     routine.called = routine.called || timeline.isAnyProtected(step);
                 }
             }

@@ -37,9 +37,7 @@ public final class UniqueKeyRules {
         Tokens tokens = step.statement().tokens();
         // After a rename or a drop, the CREATE TABLE no longer describes the table of this name.
         open.keySet()
-                .removeIf(table -> tokens.list().stream()
-                                .map(tokens::nameOf)
-                                .anyMatch(table.name().name()::equals)
+                .removeIf(table -> tokens.names().anyMatch(table.name().name()::equals)
                         && (tokens.hasAny("RENAME")
                                 || (tokens.is(0, "DROP") && tokens.is(1, "TABLE"))
                                 || makesUnique(tokens, table.declaredKey())));
@@ -81,7 +79,7 @@ public final class UniqueKeyRules {
             if (key.contains(tokens.nameOf(tokens.get(at))) && isUniqueColumn(tokens, cursor, at)) {
                 return true;
             } else if (tokens.isAny(at, "UNIQUE", "PRIMARY")) {
-                int list = next(tokens, at, "(", ",", ")");
+                int list = tokens.find(at, "(", ",", ")");
                 if (tokens.is(list, "(")
                         && cursor.groupEnd(list) > list
                         && listsOnly(tokens.part(list, cursor.groupEnd(list)), key)) {
@@ -94,9 +92,9 @@ public final class UniqueKeyRules {
 
     /** A generated column is unique by itself, even if partitioning forces another one into the primary key. */
     private static boolean isUniqueColumn(Tokens tokens, TokenCursor cursor, int name) {
-        int end = next(tokens, name, "(", ",", ")");
+        int end = tokens.find(name, "(", ",", ")");
         while (tokens.is(end, "(")) {
-            end = next(tokens, Math.max(end, cursor.groupEnd(end)) + 1, "(", ",", ")");
+            end = tokens.find(Math.max(end, cursor.groupEnd(end)) + 1, "(", ",", ")");
         }
         return tokens.part(name, end)
                 .hasAny(
@@ -118,12 +116,5 @@ public final class UniqueKeyRules {
                         && at + 2 < list.size()
                         && list.get(at + 2).isName()))
                 .allMatch(at -> key.contains(list.nameOf(list.get(at))));
-    }
-
-    private static int next(Tokens tokens, int from, String... symbols) {
-        return IntStream.range(from, tokens.size())
-                .filter(at -> tokens.isAny(at, symbols))
-                .findFirst()
-                .orElse(tokens.size());
     }
 }

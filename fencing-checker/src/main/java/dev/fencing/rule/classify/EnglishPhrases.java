@@ -5,7 +5,6 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.TokenCursor;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -120,6 +119,6 @@ final class EnglishPhrases {
     }
 
     private static boolean isOneOf(Set<String> words, Token token) {
-        return token.kind() == TokenKind.WORD && words.contains(token.value().toLowerCase(Locale.ROOT));
+        return token.kind() == TokenKind.WORD && words.contains(token.lowerCase());
     }
 }

@@ -100,10 +100,7 @@ final class StatementForms {
      * set-up"}. An empty SET list can still be SQL, because the program may insert or append the assignments.
      */
     private static boolean hasAssignments(Tokens rest, boolean capitalised) {
-        int set = 0;
-        while (set < rest.size() && !rest.is(set, "SET")) {
-            set++;
-        }
+        int set = rest.find(0, "SET");
         if (set == rest.size()) {
             return false;
         }

@@ -137,9 +137,8 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
     /** Returns a new parameter for the epoch. JDBC's {@code ?} cannot stand beside named parameters. */
     public String placeholder() {
         StatementLayout layout = StatementLayout.of(write.at());
-        boolean hasNames = write.at().list().stream()
-                .anyMatch(token -> token.kind() == TokenKind.PARAMETER
-                        && layout.written(token).startsWith(":"));
+        boolean hasNames =
+                write.at().parameters().anyMatch(token -> layout.written(token).startsWith(":"));
         return hasNames && origin.placeholder().equals("?") ? Advice.DEFAULT_EPOCH : origin.placeholder();
     }
 

@@ -68,9 +68,8 @@ public final class ClaimWrites {
                 && table.keyColumns().stream().noneMatch(column -> mentions(write, column))
                 && Condition.partsOf(write).stream()
                         .flatMap(part -> BooleanExpression.conjuncts(part).stream())
-                        .allMatch(test -> !test.has(TokenKind.PARAMETER)
-                                || isRange(test)
-                                || mentions(test, table.statusColumn()));
+                        .allMatch(test ->
+                                !test.has(TokenKind.PARAMETER) || isRange(test) || test.mentions(table.statusColumn()));
     }
 
     public static boolean hasNoSignOfHolder(ClaimTable table, Write write) {
@@ -83,7 +82,7 @@ public final class ClaimWrites {
                 .flatMap(part -> BooleanExpression.conjuncts(part).stream())
                 .anyMatch(test -> BooleanExpression.of(test, true) instanceof BooleanExpression.Comparison comparison
                         && comparison.operator() == BooleanExpression.Operator.EQUAL
-                        && mentions(test, column)
+                        && test.mentions(column)
                         && test.has(TokenKind.PARAMETER));
     }
 
@@ -125,14 +124,14 @@ public final class ClaimWrites {
         return Condition.partsOf(write).stream()
                 .flatMap(part -> BooleanExpression.conjuncts(part).stream())
                 .filter(ClaimWrites::isRange)
-                .allMatch(test -> mentions(test, table.leaseColumn()) && !test.hasAny("OR"));
+                .allMatch(test -> test.mentions(table.leaseColumn()) && !test.hasAny("OR"));
     }
 
     /** Whether it compares the epoch, but beside an OR. One more comparison would leave the key optional. */
     public static boolean comparesBesideOr(ClaimTable table, Write write) {
         return new MisplacedOr(table.epochColumn()).isIn(write)
                 || Condition.partsOf(write).stream()
-                        .anyMatch(part -> mentions(part, table.epochColumn())
+                        .anyMatch(part -> part.mentions(table.epochColumn())
                                 && BooleanExpression.of(part, false) instanceof BooleanExpression.Or);
     }
 
@@ -148,12 +147,7 @@ public final class ClaimWrites {
     }
 
     private static boolean mentions(Write write, String column) {
-        return Condition.partsOf(write).stream().anyMatch(part -> mentions(part, column));
-    }
-
-    private static boolean mentions(Tokens part, String column) {
-        return part.list().stream()
-                .anyMatch(token -> token.isName() && token.value().equalsIgnoreCase(column));
+        return Condition.partsOf(write).stream().anyMatch(part -> part.mentions(column));
     }
 
     /** Whether the statement may be meant to take a job from a worker that has stopped. */

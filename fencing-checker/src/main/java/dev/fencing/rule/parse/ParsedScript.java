@@ -15,7 +15,6 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -205,7 +204,7 @@ public final class ParsedScript {
         private Optional<String> nameAfter(String verb) {
             Tokens tokens = statement.tokens();
             return tokens.size() > 1 && tokens.is(0, verb)
-                    ? Optional.of(tokens.get(1).value().toLowerCase(Locale.ROOT))
+                    ? Optional.of(tokens.get(1).lowerCase())
                     : Optional.empty();
         }
     }

@@ -48,10 +48,7 @@ public record Placeholders(int count, int beforeGaps, int afterGaps) {
 
     /** Returns the names of a statement's parameters in order. That of a {@code ?} is empty. */
     public static List<String> names(ParsedSql statement) {
-        return statement.tokens().list().stream()
-                .filter(each -> each.kind() == TokenKind.PARAMETER)
-                .map(Token::value)
-                .toList();
+        return statement.tokens().parameters().map(Token::value).toList();
     }
 
     /** Whether an update has no part that is computed at run time, so that all its columns are known. */

@@ -6,7 +6,6 @@ import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Follows the keys of one table through its migrations, which may drop or replace them. */
 final class KeyHistory {
@@ -34,22 +33,22 @@ final class KeyHistory {
         } else if (statement.is(0, "ALTER") && namesTable(statement)) {
             TokenCursor.of(statement).split(0, statement.size()).forEach(this::alter);
         } else if (statement.is(0, "CREATE") && namesTable(statement) && !statement.hasAny("WHERE")) {
-            boolean isTable = statement.part(0, find(statement, "(")).hasAny("TABLE");
+            boolean isTable = statement.part(0, statement.find(0, "(")).hasAny("TABLE");
             definitions.addAll(isTable ? firstList(statement) : List.of(statement));
             primary = isTable && !statement.hasAny("EXISTS") ? created : primary;
         }
     }
 
     private void alter(Tokens action) {
-        int drop = find(action, "DROP");
-        int key = find(action, "PRIMARY");
+        int drop = action.find(0, "DROP");
+        int key = action.find(0, "PRIMARY");
         if (action.isAny(drop + 1, "CONSTRAINT", "INDEX", "KEY", "PRIMARY")) {
             drop(action, drop);
             return;
         } else if (key < action.size()) {
             definitions.removeIf(each -> each.hasAny("PRIMARY"));
             primary = firstList(action.part(key, action.size())).stream()
-                    .flatMap(each -> names(each).stream().limit(1))
+                    .flatMap(each -> each.names().limit(1))
                     .toList();
         }
         definitions.add(action);
@@ -62,7 +61,8 @@ final class KeyHistory {
         }
         String name = action.nameOf(action.get(action.is(at + 1, ".") && at + 2 < action.size() ? at + 2 : at));
         List<Tokens> dropped = definitions.stream()
-                .filter(each -> names(each).contains(name) || defaultName(each).equals(name))
+                .filter(each ->
+                        each.names().anyMatch(name::equals) || defaultName(each).equals(name))
                 .toList();
         definitions.removeAll(dropped);
         if (dropped.stream().anyMatch(each -> each.hasAny("PRIMARY"))) {
@@ -75,32 +75,21 @@ final class KeyHistory {
         if (definition.hasAny("PRIMARY")) {
             return table.name() + "_pkey";
         }
-        List<Tokens> listed = firstList(definition.part(find(definition, "UNIQUE"), definition.size()));
+        List<Tokens> listed = firstList(definition.part(definition.find(0, "UNIQUE"), definition.size()));
         List<String> columns = (listed.isEmpty() ? List.of(definition) : listed)
-                .stream().flatMap(each -> names(each).stream().limit(1)).toList();
+                .stream().flatMap(each -> each.names().limit(1)).toList();
         return table.name() + "_" + String.join("_", columns) + "_key";
     }
 
     private boolean namesTable(Tokens statement) {
-        return names(statement.part(0, find(statement, "(", "ADD"))).contains(table.name());
+        return statement.part(0, statement.find(0, "(", "ADD")).names().anyMatch(table.name()::equals);
     }
 
     private static List<Tokens> firstList(Tokens tokens) {
         TokenCursor cursor = TokenCursor.of(tokens);
-        int open = find(tokens, "(");
+        int open = tokens.find(0, "(");
         return open < tokens.size() && cursor.groupEnd(open) > open
                 ? cursor.split(open + 1, cursor.groupEnd(open))
                 : List.of();
-    }
-
-    private static List<String> names(Tokens tokens) {
-        return tokens.list().stream().map(tokens::nameOf).toList();
-    }
-
-    private static int find(Tokens tokens, String... words) {
-        return IntStream.range(0, tokens.size())
-                .filter(at -> tokens.isAny(at, words))
-                .findFirst()
-                .orElse(tokens.size());
     }
 }

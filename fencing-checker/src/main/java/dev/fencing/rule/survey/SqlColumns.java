@@ -1,5 +1,6 @@
 package dev.fencing.rule.survey;
 
+import dev.fencing.proof.claim.RowKeys;
 import dev.fencing.rule.context.SeenUpdate;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.BoundValue;
@@ -153,9 +154,7 @@ public final class SqlColumns {
     private boolean isLess(int at, int before) {
         int next = at + 1;
         if (all.isAny(next, "+", ",", ")")) {
-            while (next < all.size() && !all.isAny(next, "<", "<=", ">", ">=", "=", "AND", "OR")) {
-                next++;
-            }
+            next = all.find(next, "<", "<=", ">", ">=", "=", "AND", "OR");
         }
         if (all.isAny(next, "<", "<=")) {
             return next + 1 < all.size() && all.get(next + 1).kind() != TokenKind.NUMBER;
@@ -236,9 +235,7 @@ public final class SqlColumns {
         return Stream.concat(value.constant().stream(), value.choices().stream())
                 .map(each -> literal(each.kind(), each.value()))
                 .reduce(StoredValue::or)
-                .orElseGet(() -> parameters.value(token.value(), (int) all.list().stream()
-                        .filter(each -> each.kind() == TokenKind.PARAMETER && each.start() < token.start())
-                        .count()));
+                .orElseGet(() -> parameters.value(token.value(), RowKeys.ordinal(all, token)));
     }
 
     private static StoredValue literal(TokenKind kind, String text) {

@@ -5,7 +5,6 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -125,7 +124,7 @@ public final class Branches {
     /** Records a control-flow keyword. A GOTO may jump anywhere, so it makes all of the code count as a loop. */
     private void add(Token token) {
         offsets.add(token.start());
-        boolean loops = LOOPS.contains(token.value().toUpperCase(Locale.ROOT));
+        boolean loops = LOOPS.contains(token.upperCase());
         if (token.is("GOTO")) {
             firstLoop = 0;
         } else if (loops) {
@@ -137,9 +136,7 @@ public final class Branches {
     private boolean isBranch(int i) {
         Token token = code.get(i);
         boolean function = code.is(i + 1, "(") && (token.is("REPEAT") || isValue(i));
-        return !function
-                && (BRANCHES.contains(token.value().toUpperCase(Locale.ROOT))
-                        || (token.is("IF") && !isExistenceClause(i)));
+        return !function && (BRANCHES.contains(token.upperCase()) || (token.is("IF") && !isExistenceClause(i)));
     }
 
     /**

@@ -74,7 +74,7 @@ final class ReturnedEpochVariables {
         } else if (code.is(i, "LAST_INSERT_ID") && code.is(i + 1, "(") && code.is(i + 2, ")") && i > 1) {
             boolean assigns = code.is(i - 1, "=") || code.is(i - 1, ":=");
             if (assigns) {
-                lastInsertId.ifPresent(counter -> tables.put(name(i - 2), counter.table()));
+                lastInsertId.ifPresent(counter -> tables.put(code.nameOf(i - 2), counter.table()));
             }
         }
     }
@@ -86,7 +86,7 @@ final class ReturnedEpochVariables {
         while (set < code.size() && !code.is(set, "SET") && !ends(set)) {
             boolean named = code.get(set).isName() && !code.is(set, "ONLY") && !code.is(set, "TOP");
             if (named && (table.isEmpty() || code.is(set - 1, "."))) {
-                table = Optional.of(name(set));
+                table = Optional.of(code.nameOf(set));
             }
             set++;
         }
@@ -96,9 +96,9 @@ final class ReturnedEpochVariables {
             }
             if (code.get(i).isName() && code.is(i + 1, "=") && isIncremented(i)) {
                 if (code.is(i - 1, "=") && code.get(i - 2).kind() == TokenKind.PARAMETER) {
-                    tables.put(name(i - 2), table.get());
+                    tables.put(code.nameOf(i - 2), table.get());
                 }
-                return Optional.of(new Counter(verb, table.get(), name(i), code.is(i + 2, "LAST_INSERT_ID")));
+                return Optional.of(new Counter(verb, table.get(), code.nameOf(i), code.is(i + 2, "LAST_INSERT_ID")));
             }
         }
         return Optional.empty();
@@ -117,7 +117,7 @@ final class ReturnedEpochVariables {
         int value = code.is(i + 2, "LAST_INSERT_ID") && code.is(i + 3, "(") ? i + 4 : i + 2;
         int old = code.is(value + 1, ".") ? value + 2 : value;
         return old + 2 < code.size()
-                && name(old).equals(name(i))
+                && code.nameOf(old).equals(code.nameOf(i))
                 && code.is(old + 1, "+")
                 && code.get(old + 2).value().equals("1");
     }
@@ -132,7 +132,7 @@ final class ReturnedEpochVariables {
         List<String> targets = new ArrayList<>();
         int target = code.is(into + 1, "STRICT") ? into + 2 : into + 1;
         while (target < code.size() && code.get(target).isName()) {
-            targets.add(name(target));
+            targets.add(code.nameOf(target));
             target += code.is(target + 1, ",") ? 2 : code.size();
         }
         boolean intoRow =
@@ -151,9 +151,5 @@ final class ReturnedEpochVariables {
             }
         }
         returning = -1;
-    }
-
-    private String name(int i) {
-        return code.tokens().nameOf(code.get(i));
     }
 }

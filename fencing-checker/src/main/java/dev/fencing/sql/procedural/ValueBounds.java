@@ -3,7 +3,6 @@ package dev.fencing.sql.procedural;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.TokenCursor;
-import java.util.Locale;
 import java.util.Set;
 
 /** Finds where an assigned value ends in procedural code, whose statements need not end with a semicolon. */
@@ -54,7 +53,6 @@ final class ValueBounds {
     }
 
     private static boolean isOneOf(TokenCursor code, int i, Set<String> keywords) {
-        return code.isKind(i, TokenKind.WORD)
-                && keywords.contains(code.get(i).value().toUpperCase(Locale.ROOT));
+        return code.isKind(i, TokenKind.WORD) && keywords.contains(code.upperCase(i));
     }
 }

@@ -219,10 +219,7 @@ final class VariableParser {
      */
     private void elements(Token variable, int from) {
         if (!code.is(from, "ARRAY") || !code.is(from + 1, "[")) {
-            int to = from;
-            while (to < code.size() && !code.is(to, "LOOP") && !code.is(to, ";") && !code.is(to, "FOREACH")) {
-                to++;
-            }
+            int to = code.tokens().find(from, "LOOP", ";", "FOREACH");
             if (isEpoch(from, to)) {
                 fromEpoch.add(name(variable));
             }

@@ -15,7 +15,6 @@ import dev.fencing.sql.script.Statement;
 import dev.fencing.sql.script.Statements;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -166,7 +165,7 @@ public final class PsqlVariables {
         Token before = statement.get(i - 1);
         boolean continues = before.kind() != TokenKind.SYMBOL && before.kind() != TokenKind.WORD;
         boolean begins = before.kind() == TokenKind.WORD
-                && BEFORE_CONDITIONS.contains(before.value().toUpperCase(Locale.ROOT))
+                && BEFORE_CONDITIONS.contains(before.upperCase())
                 && !endsBetween(statement, i - 1)
                 && !isOperand(statement, i + 1);
         return continues || begins;
@@ -189,8 +188,7 @@ public final class PsqlVariables {
         Token token = statement.get(i);
         return token.kind() == TokenKind.SYMBOL
                 ? !token.is(")") && !token.is(";")
-                : token.kind() == TokenKind.WORD
-                        && AFTER_VALUES.contains(token.value().toUpperCase(Locale.ROOT));
+                : token.kind() == TokenKind.WORD && AFTER_VALUES.contains(token.upperCase());
     }
 
     /**

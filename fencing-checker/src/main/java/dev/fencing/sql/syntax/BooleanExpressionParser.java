@@ -6,7 +6,6 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression.Operator;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -284,7 +283,7 @@ record BooleanExpressionParser(TokenCursor tokens, boolean pipesMayBeOr) {
         return switch (token.kind()) {
             case SYMBOL ->
                 isComparison(token) || (OPERATORS.contains(token.value()) && !(pipesMayBeOr && token.is("||")));
-            case WORD -> OPERATOR_WORDS.contains(token.value().toUpperCase(Locale.ROOT));
+            case WORD -> OPERATOR_WORDS.contains(token.upperCase());
             case QUOTED_NAME, STRING, NUMBER, PARAMETER, HOLE, UNTERMINATED -> false;
         };
     }

@@ -1,7 +1,6 @@
 package dev.fencing.sql.syntax;
 
 import dev.fencing.sql.TokenKind;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -57,7 +56,7 @@ public final class Keywords {
         if (!code.mayBeKeyword(i)) {
             return false;
         }
-        return switch (upperCase(code, i)) {
+        return switch (code.upperCase(i)) {
             case "WHERE", "HAVING", "INTO" -> true;
             case "UNION", "INTERSECT", "EXCEPT", "MINUS" -> isSetOperator(code, i);
             // GROUP and ORDER start no clause in WITHIN GROUP (…) or in MySQL's USE INDEX FOR ORDER BY.
@@ -93,7 +92,7 @@ public final class Keywords {
         if (code.isKind(i, TokenKind.SYMBOL)) {
             return code.isAny(i, ")", "]", "}");
         }
-        return code.has(i) && !(code.mayBeKeyword(i) && BEFORE_OPERAND.contains(upperCase(code, i)));
+        return code.has(i) && !(code.mayBeKeyword(i) && BEFORE_OPERAND.contains(code.upperCase(i)));
     }
 
     /**
@@ -122,12 +121,8 @@ public final class Keywords {
         if (name >= to || !code.isName(name)) {
             return Optional.empty();
         }
-        boolean keyword = code.isKind(name, TokenKind.WORD) && AFTER_TABLE.contains(upperCase(code, name));
+        boolean keyword = code.isKind(name, TokenKind.WORD) && AFTER_TABLE.contains(code.upperCase(name));
         return keyword && name == at ? Optional.empty() : Optional.of(code.lowerCase(name));
-    }
-
-    private static String upperCase(TokenCursor code, int i) {
-        return code.get(i).value().toUpperCase(Locale.ROOT);
     }
 
     /** Returns the words of a list that white space separates. */

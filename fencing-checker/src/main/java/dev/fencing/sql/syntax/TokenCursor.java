@@ -9,7 +9,6 @@ import dev.fencing.sql.Verbs;
 import dev.fencing.sql.dialect.Dialects;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -133,7 +132,16 @@ public final class TokenCursor {
     }
 
     public String lowerCase(int i) {
-        return list.get(i).value().toLowerCase(Locale.ROOT);
+        return list.get(i).lowerCase();
+    }
+
+    public String upperCase(int i) {
+        return list.get(i).upperCase();
+    }
+
+    /** See {@link Tokens#nameOf}. */
+    public String nameOf(int i) {
+        return tokens.nameOf(list.get(i));
     }
 
     /** If a bracket or CASE opens at {@code i}, returns the index of its closing bracket or END; otherwise -1. */

@@ -10,7 +10,6 @@ import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Parses the writes that cannot have a condition, such as TRUNCATE, COPY, LOAD DATA, BULK INSERT and SELECT … INTO. */
@@ -140,7 +139,7 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
             if (column.name() instanceof Target.Name.Known known) {
                 // The name t.column was parsed as schema.table, so its "schema" is the table.
                 Optional<TableName> table = known.table().schema().map(TableName::of);
-                String kind = code.get(verb).value().toUpperCase(Locale.ROOT);
+                String kind = code.upperCase(verb);
                 table.ifPresent(name -> addNeverFenced(
                         new TableNames.Found(
                                 new Target.Name.Known(name), Optional.empty(), column.start(), column.end()),

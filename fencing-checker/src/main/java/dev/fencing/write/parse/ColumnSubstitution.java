@@ -6,7 +6,6 @@ import dev.fencing.write.CompositeValues;
 import dev.fencing.write.TableReference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -58,7 +57,7 @@ final class ColumnSubstitution {
 
     private static Optional<String> name(Tokens expression, int i) {
         Token token = expression.get(i);
-        return token.isName() ? Optional.of(token.value().toLowerCase(Locale.ROOT)) : Optional.empty();
+        return token.isName() ? Optional.of(token.lowerCase()) : Optional.empty();
     }
 
     /**
@@ -72,7 +71,7 @@ final class ColumnSubstitution {
     }
 
     private static Optional<Tokens> value(Token column, TableReference table, int row) {
-        String name = column.value().toLowerCase(Locale.ROOT);
+        String name = column.lowerCase();
         return table.column(name).filter(values -> row < values.size()).map(values -> values.get(row));
     }
 }

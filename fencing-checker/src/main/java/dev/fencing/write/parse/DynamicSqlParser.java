@@ -232,7 +232,7 @@ final class DynamicSqlParser {
         for (int i = 2; i < arguments.size(); i++) {
             Range argument = arguments.get(i);
             Optional<String> name = SqlExecutingRoutine.isNamed(argument, code)
-                    ? Optional.of(code.tokens().nameOf(code.get(argument.from())))
+                    ? Optional.of(code.nameOf(argument.from()))
                     : declared.stream().skip(i - 2).findFirst();
             Range value = SqlExecutingRoutine.value(argument, code);
             boolean isEpoch = context.writeScope().variables().mayBeEpoch(code.part(value));
@@ -254,10 +254,7 @@ final class DynamicSqlParser {
             return List.of();
         }
         Tokens declared = Lexer.tokens(strings.content(declarations.from()), code.dialect());
-        return declared.list().stream()
-                .filter(token -> token.kind() == TokenKind.PARAMETER)
-                .map(declared::nameOf)
-                .toList();
+        return declared.parameters().map(declared::nameOf).toList();
     }
 
     private void executeString(int at, int from) {

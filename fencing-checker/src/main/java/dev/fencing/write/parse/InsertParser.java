@@ -12,7 +12,6 @@ import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -91,9 +90,7 @@ record InsertParser(ParseContext context, TokenCursor code, int verb, int end) {
         Target target = context.target(table, alias);
         Tokens whole = code.part(verb, end);
         if (replaces) {
-            String kind = code.is(verb, "INSERT")
-                    ? "INSERT OR REPLACE"
-                    : code.get(verb).value().toUpperCase(Locale.ROOT);
+            String kind = code.is(verb, "INSERT") ? "INSERT OR REPLACE" : code.upperCase(verb);
             context.add(new Write.NeverFenced(whole, context.writeScope(), target, kind));
             return true;
         }

@@ -7,7 +7,6 @@ import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Write;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -86,7 +85,7 @@ final class MultiTableInsertParser {
                     // value, which the proofs do not accept as an epoch.
                     return parsed.hasSetOperator()
                             ? code.part(query)
-                            : selected.getOrDefault(value.get(0).value().toLowerCase(Locale.ROOT), value);
+                            : selected.getOrDefault(value.get(0).lowerCase(), value);
                 })
                 .toList();
     }

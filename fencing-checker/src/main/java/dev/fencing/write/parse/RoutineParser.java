@@ -240,7 +240,7 @@ final class RoutineParser {
         // Oracle writes OUT after the parameter's name, as in p_count OUT NUMBER.
         out |= code.is(i + 1, "OUT");
         if (!out) {
-            into.add(code.tokens().nameOf(code.get(i)));
+            into.add(code.nameOf(i));
         }
     }
 
@@ -252,10 +252,7 @@ final class RoutineParser {
         if (!context.procedural() || !code.isName(at + 1)) {
             return;
         }
-        int next = at + 1;
-        while (next < code.size() && !code.isAny(next, "PROCEDURE", "FUNCTION")) {
-            next++;
-        }
+        int next = code.tokens().find(at + 1, "PROCEDURE", "FUNCTION");
         Variables own = Variables.in(code.part(at + 2, next), parameters(at + 2));
         context.enter(context.writeScope().with(outer.and(own)));
     }

@@ -125,7 +125,7 @@ record SqlExecutingRoutine(
         }
         List<Range> texts = new ArrayList<>();
         for (Range argument : arguments) {
-            if (isNamed(argument, code) && names.contains(code.tokens().nameOf(code.get(argument.from())))) {
+            if (isNamed(argument, code) && names.contains(code.nameOf(argument.from()))) {
                 texts.add(value(argument, code));
             }
         }
@@ -151,7 +151,7 @@ record SqlExecutingRoutine(
      */
     private boolean mayBeSql(List<Range> arguments, TokenCursor code) {
         Optional<Range> kind = arguments.stream()
-                .filter(a -> isNamed(a, code) && KINDS.contains(code.tokens().nameOf(code.get(a.from()))))
+                .filter(a -> isNamed(a, code) && KINDS.contains(code.nameOf(a.from())))
                 .findFirst()
                 .or(() -> arguments.stream().skip(position - 1L).findFirst().filter(a -> !isNamed(a, code)));
         return kind.map(argument -> value(argument, code))

@@ -7,7 +7,6 @@ import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.sql.syntax.WithClause;
 import dev.fencing.write.Write;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -156,7 +155,7 @@ final class StatementDispatcher {
         while (isTextPlaceholder(i)) {
             i++;
         }
-        return i >= code.size() || !(code.isKind(i, TokenKind.WORD) && VERBS.contains(upper(i)));
+        return i >= code.size() || !(code.isKind(i, TokenKind.WORD) && VERBS.contains(code.upperCase(i)));
     }
 
     /**
@@ -178,7 +177,7 @@ final class StatementDispatcher {
             return i;
         }
         boolean first = i == 0 || !code.isKind(i - 1, TokenKind.SYMBOL) || code.is(i - 1, ";");
-        afterControlKeyword |= first && CONTROL_KEYWORDS.contains(upper(i));
+        afterControlKeyword |= first && CONTROL_KEYWORDS.contains(code.upperCase(i));
         if (code.is(i, "FORALL")) {
             forAllVerb = forAllBody(i);
             return parseStatement(forAllVerb);
@@ -205,9 +204,9 @@ final class StatementDispatcher {
         Token before = code.get(i - 1);
         return switch (before.kind()) {
             case WORD ->
-                BEFORE_STATEMENT.contains(upper(i - 1))
+                BEFORE_STATEMENT.contains(code.upperCase(i - 1))
                         || (code.is(i - 1, "QUERY") && code.is(i - 2, "RETURN"))
-                        || (mayFollowWithoutSemicolon(i) && !BEFORE_NON_VERB.contains(upper(i - 1)));
+                        || (mayFollowWithoutSemicolon(i) && !BEFORE_NON_VERB.contains(code.upperCase(i - 1)));
             case SYMBOL ->
                 before.is(";")
                         || before.is("(")
@@ -272,14 +271,14 @@ final class StatementDispatcher {
     }
 
     private boolean parseWrite(int i) {
-        if (!WRITES.contains(upper(i))) {
+        if (!WRITES.contains(code.upperCase(i))) {
             return false;
         }
         int end = context.endOf(i);
         // Clear any limit that an earlier statement exceeded. That statement was not a write, so there is nothing to
         // report.
         context.takeExceeded();
-        boolean found = switch (upper(i)) {
+        boolean found = switch (code.upperCase(i)) {
             case "UPDATE" -> new UpdateParser(context, code, i, end).parse();
             case "DELETE" -> new DeleteParser(context, code, i, end).parse();
             case "INSERT", "REPLACE", "UPSERT" -> new InsertParser(context, code, i, end).parse();
@@ -320,13 +319,13 @@ final class StatementDispatcher {
                 || (code.dialect().semicolonsAreOptional() && StatementStarts.unambiguouslyBegins(code, i))
                 || code.is(i - 1, ";")
                 || (code.isKind(i - 1, TokenKind.WORD)
-                        && BEFORE_STATEMENT.contains(upper(i - 1))
+                        && BEFORE_STATEMENT.contains(code.upperCase(i - 1))
                         && !code.is(i - 1, "DECLARE"));
     }
 
     private int parseOtherStatement(int i) {
         int next = i;
-        switch (upper(i)) {
+        switch (code.upperCase(i)) {
             case "EXPLAIN", "DESCRIBE", "DESC", "ANALYZE", "ANALYSE" -> next = parseExplain(i);
             case "CREATE", "ALTER" -> {
                 RoutineParser.Result parsed = routines.parse(i);
@@ -423,9 +422,5 @@ final class StatementDispatcher {
     private boolean isTextPlaceholder(int i) {
         return code.isKind(i, TokenKind.PARAMETER)
                 && code.tokens().text().chars().startsWith("${", code.get(i).start());
-    }
-
-    private String upper(int i) {
-        return code.get(i).value().toUpperCase(Locale.ROOT);
     }
 }

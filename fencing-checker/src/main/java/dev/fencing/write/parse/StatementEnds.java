@@ -3,7 +3,6 @@ package dev.fencing.write.parse;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -37,8 +36,7 @@ final class StatementEnds {
 
     /** Returns the index after the last token of the statement whose first keyword is at {@code verb}. */
     int of(int verb) {
-        Key key = new Key(
-                code.enclosing(verb), code.has(verb) ? code.get(verb).value().toUpperCase(Locale.ROOT) : "");
+        Key key = new Key(code.enclosing(verb), code.has(verb) ? code.upperCase(verb) : "");
         Scanned known = scanned.get(key);
         if (known == null || verb < known.from || verb >= known.reusableUntil) {
             known = scan(verb);

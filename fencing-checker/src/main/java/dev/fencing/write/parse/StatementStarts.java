@@ -5,7 +5,6 @@ import dev.fencing.sql.Verbs;
 import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.ObjectName;
 import dev.fencing.sql.syntax.TokenCursor;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -95,7 +94,7 @@ final class StatementStarts {
 
     /** Whether the word at {@code i} begins a new statement instead of continuing the one at {@code verb}. */
     private static boolean beginsNewStatement(TokenCursor code, int verb, int i) {
-        String word = code.get(i).value().toUpperCase(Locale.ROOT);
+        String word = code.upperCase(i);
         boolean merge = code.is(verb, "MERGE");
         return switch (word) {
             case "SELECT" ->

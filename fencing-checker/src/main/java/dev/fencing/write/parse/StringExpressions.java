@@ -273,7 +273,7 @@ final class StringExpressions {
     void appendQuoted(ParseContext context, Range argument, SqlText.Builder into, int offset) {
         boolean isEpoch = argument.to() - argument.from() == 1
                 && code.isKind(argument.from(), TokenKind.WORD)
-                && context.writeScope().variables().epochs().contains(name(argument.from()));
+                && context.writeScope().variables().epochs().contains(code.nameOf(argument.from()));
         if (isEpoch) {
             into.appendAt(code.get(argument.from()).value(), offset);
         } else {
@@ -304,8 +304,9 @@ final class StringExpressions {
     private void appendVariable(ParseContext context, Range range, SqlText.Builder into, int depth, int offset) {
         Optional<List<AssignedValues.Text>> assigned = valuesOfVariable(context, range);
         Optional<AssignedValues.Text> one = assigned.filter(texts -> !texts.isEmpty())
-                .flatMap(texts ->
-                        texts.size() == 1 ? Optional.of(texts.get(0)) : currentAlternative(name(range.from()), texts));
+                .flatMap(texts -> texts.size() == 1
+                        ? Optional.of(texts.get(0))
+                        : currentAlternative(code.nameOf(range.from()), texts));
         if (one.isPresent()) {
             append(context, one.get(), into, depth + 1, offset);
         } else if (assigned.isEmpty() && isPsqlEpochVariable(context, range)) {
@@ -355,7 +356,7 @@ final class StringExpressions {
         if (!token.isName() && token.kind() != TokenKind.PARAMETER) {
             return Optional.empty();
         }
-        String name = name(range.from());
+        String name = code.nameOf(range.from());
         int offset = Math.min(token.start(), before);
         AssignedValues shared = context.batch().values();
         boolean isShared = name.startsWith("@") && shared.has(name);
@@ -378,10 +379,6 @@ final class StringExpressions {
      * because it may still hold the caller's argument.
      */
     private boolean isOverwritten(ParseContext context, Range range) {
-        return context.writeScope().variables().overwritten().contains(name(range.from()));
-    }
-
-    private String name(int i) {
-        return code.tokens().nameOf(code.get(i));
+        return context.writeScope().variables().overwritten().contains(code.nameOf(range.from()));
     }
 }

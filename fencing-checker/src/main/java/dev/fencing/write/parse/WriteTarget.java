@@ -12,7 +12,6 @@ import dev.fencing.write.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -64,8 +63,7 @@ record WriteTarget(
     }
 
     private boolean appliesToTable(Tokens part) {
-        return part.list().stream()
-                .noneMatch(t -> t.isName() && hidden.contains(t.value().toLowerCase(Locale.ROOT)));
+        return part.list().stream().noneMatch(t -> t.isName() && hidden.contains(t.lowerCase()));
     }
 
     private Assignment withoutQueryAlias(Assignment assignment) {
@@ -97,7 +95,7 @@ record WriteTarget(
     }
 
     private boolean isQuery(Token token) {
-        return token.isName() && queryAlias.equals(Optional.of(token.value().toLowerCase(Locale.ROOT)));
+        return token.isName() && queryAlias.equals(Optional.of(token.lowerCase()));
     }
 
     /** Returns the assignments that may apply to this table. */
