@@ -3,9 +3,8 @@ package dev.fencing.baseline;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.Chars;
+import dev.fencing.sql.StatementDigest;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -46,7 +45,7 @@ final class LegacyFingerprints {
 
     private static String hash(Rule rule, String table, String statement) {
         String name = rule.id() + "\n" + table + "\n" + statement;
-        byte[] hash = sha256().digest(name.getBytes(StandardCharsets.UTF_8));
+        byte[] hash = StatementDigest.sha256().digest(name.getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(hash, 0, 16);
     }
 
@@ -81,13 +80,5 @@ final class LegacyFingerprints {
             statement.append(c);
         }
         return statement.toString();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("Every Java platform has SHA-256", impossible);
-        }
     }
 }

@@ -174,6 +174,15 @@ public final class Chars implements CharSequence {
         return -1;
     }
 
+    /** For internal use: returns the position of the first line break from {@code from} on, or {@code limit}. */
+    public int endOfLine(int from, int limit) {
+        int i = from;
+        while (i < limit && charAt(i) != '\n' && charAt(i) != '\r') {
+            i++;
+        }
+        return i;
+    }
+
     public boolean startsWith(String prefix, int at) {
         return string != null ? string.startsWith(prefix, at) : regionMatches(false, at, prefix, 0, prefix.length());
     }

@@ -162,7 +162,8 @@ public record StatementDigest(
         return HexFormat.of().formatHex(digest.digest(), 0, 16);
     }
 
-    private static MessageDigest sha256() {
+    /** For internal use: returns a new SHA-256 digest. */
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {

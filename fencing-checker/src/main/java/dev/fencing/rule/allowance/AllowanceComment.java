@@ -40,7 +40,7 @@ public record AllowanceComment(
             int commentStart = commentStart(text, keyword.start());
             if (commentStart >= 0) {
                 boolean block = text.startsWith("/*", commentStart);
-                int close = block ? text.indexOf("*/", from) : lineEnd(text, from);
+                int close = block ? text.indexOf("*/", from) : text.endOfLine(from, text.length());
                 int end = close < 0 ? text.length() : block ? close + 2 : close;
                 String rest = text.substring(from, close < 0 ? text.length() : close);
                 found.add(parse(commentStart, end, keyword.group(1), keyword.group(2), keyword.group(3), rest));
@@ -144,14 +144,5 @@ public record AllowanceComment(
             dash--;
         }
         return i - dash >= 2 ? dash : -1;
-    }
-
-    private static int lineEnd(Chars text, int from) {
-        for (int i = from; i < text.length(); i++) {
-            if (text.charAt(i) == '\n' || text.charAt(i) == '\r') {
-                return i;
-            }
-        }
-        return text.length();
     }
 }

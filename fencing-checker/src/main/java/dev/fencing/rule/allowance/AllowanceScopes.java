@@ -2,6 +2,7 @@ package dev.fencing.rule.allowance;
 
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.parse.ParsedScript.Step;
+import dev.fencing.rule.parse.SortedLists;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
@@ -11,7 +12,6 @@ import dev.fencing.write.Write;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which statements an allowance comment applies to. Only its position matters. */
@@ -94,14 +94,14 @@ final class AllowanceScopes {
     private Optional<Scope> inside(AllowanceComment comment, int step) {
         Step statement = parse(step);
         Tokens tokens = statement.statement().tokens();
-        int next = lowerBound(tokens.list(), Token::end, comment.start() + 1);
+        int next = SortedLists.lowerBound(tokens.list(), Token::end, comment.start() + 1);
         Token token = tokens.get(next);
         int from = token.start() <= comment.start() ? skipComments(comment.end()) : token.start();
         int begin = script.text().sourceOffset(from);
         int semicolon = script.text().chars().indexOf(';', from);
         int end = script.text().sourceOffset(semicolon < 0 ? script.text().length() : semicolon);
 
-        int first = lowerBound(writes, write -> ParsedScript.start(write.at()), begin);
+        int first = SortedLists.lowerBound(writes, write -> ParsedScript.start(write.at()), begin);
         if (first < writes.size()) {
             int start = ParsedScript.start(writes.get(first).at());
             if (start == begin) {
@@ -150,31 +150,10 @@ final class AllowanceScopes {
     }
 
     private int lastStatementStartingBefore(int offset) {
-        return lowerBound(script.statements(), each -> each.tokens().start(), offset + 1) - 1;
+        return SortedLists.lowerBound(script.statements(), each -> each.tokens().start(), offset + 1) - 1;
     }
 
     private boolean hasLineBreak(int from, int to) {
-        Chars text = script.text().chars();
-        for (int i = from; i < to; i++) {
-            if (text.charAt(i) == '\n' || text.charAt(i) == '\r') {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns the index of the first element whose key is at least {@code key}. The list must be sorted by key. */
-    static <T> int lowerBound(List<T> ordered, ToIntFunction<T> keyOf, int key) {
-        int low = 0;
-        int high = ordered.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (keyOf.applyAsInt(ordered.get(middle)) < key) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return script.text().chars().endOfLine(from, to) < to;
     }
 }

@@ -5,6 +5,7 @@ import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.message.AllowanceSyntax;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.parse.SortedLists;
 import dev.fencing.rule.result.Exemptions;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.sql.Tokens;
@@ -142,7 +143,6 @@ public final class Allowances {
      */
     private static List<PendingResult> range(
             List<PendingResult> sorted, ToIntFunction<PendingResult> key, int from, int to) {
-        return sorted.subList(
-                AllowanceScopes.lowerBound(sorted, key, from), AllowanceScopes.lowerBound(sorted, key, to));
+        return sorted.subList(SortedLists.lowerBound(sorted, key, from), SortedLists.lowerBound(sorted, key, to));
     }
 }

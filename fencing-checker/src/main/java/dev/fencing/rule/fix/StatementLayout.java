@@ -1,5 +1,6 @@
 package dev.fencing.rule.fix;
 
+import dev.fencing.rule.parse.SortedLists;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
@@ -35,17 +36,7 @@ final class StatementLayout {
      * tokens if there is none.
      */
     int indexAt(int offset) {
-        int low = 0;
-        int high = statement.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (statement.get(middle).start() < offset) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return SortedLists.lowerBound(statement.list(), Token::start, offset);
     }
 
     /** Whether the token directly before {@code part} is the keyword {@code word}. */

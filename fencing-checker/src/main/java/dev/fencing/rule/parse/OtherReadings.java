@@ -184,16 +184,7 @@ final class OtherReadings {
 
     /** Returns the last statement that starts at or before an offset, or else the first. */
     private int statementAt(int offset) {
-        int low = 0;
-        int high = statements.size() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (range(middle).start() <= offset) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return low;
+        return Math.max(
+                0, SortedLists.lowerBound(statements, each -> each.tokens().start(), offset + 1) - 1);
     }
 }

@@ -156,11 +156,11 @@ public final class Scanner {
             } else if (!delimiter.isEmpty() && text.startsWith(delimiter, position)) {
                 return;
             } else if (c == '-' && at(1) == '-' && dashesBeginComment()) {
-                position = endOfLine(position);
+                position = text.endOfLine(position, limit);
             } else if (c == '/' && at(1) == '/' && hasSlashComments(dialect)) {
-                position = endOfLine(position);
+                position = text.endOfLine(position, limit);
             } else if (c == '#' && (hashBeginsComment || beginsStatement()) && !isPlaceholder()) {
-                position = endOfLine(position);
+                position = text.endOfLine(position, limit);
             } else if (c == '/' && at(1) == '*') {
                 if (!blockComment()) {
                     return;
@@ -221,14 +221,6 @@ public final class Scanner {
         }
         position = close;
         return true;
-    }
-
-    private int endOfLine(int from) {
-        int line = from;
-        while (line < limit && text.charAt(line) != '\n' && text.charAt(line) != '\r') {
-            line++;
-        }
-        return line;
     }
 
     private void word(char first) {

@@ -78,7 +78,7 @@ final class PsqlCommands {
             if (text.charAt(i) == '\\') {
                 i = command(i + 1);
             } else if (text.startsWith("--", i)) {
-                i = endOfLine(i);
+                i = text.endOfLine(i, limit);
             } else if (text.startsWith("/*", i)) {
                 i = afterComment(i);
             } else {
@@ -104,14 +104,6 @@ final class PsqlCommands {
         commands.add(new Command(
                 text.substring(name, afterName), text.substring(afterName, end).strip()));
         return end;
-    }
-
-    private int endOfLine(int from) {
-        int i = from;
-        while (i < limit && !isLineBreak(i)) {
-            i++;
-        }
-        return i;
     }
 
     private boolean isLineBreak(int i) {

@@ -343,11 +343,7 @@ final class ClientLines {
     }
 
     private int endOfLine(int from) {
-        int i = from;
-        while (i < text.length() && !isLineBreak(text.charAt(i))) {
-            i++;
-        }
-        return i;
+        return text.endOfLine(from, text.length());
     }
 
     private int endOfWord(int from) {
