@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The text of a SQL expression, simplified so that JSqlParser can parse it. Named parameters such as {@code :p3}
  * replace bind parameters of any style, text that is known only at run time, subqueries and deeply nested parts.
  */
-public final class SimplifiedExpression {
+public record SimplifiedExpression(Tokens tokens, String text) {
 
     /**
      * Limits the size of an expression that is passed to JSqlParser. Real epoch expressions stay within 64 tokens and 4
@@ -29,14 +29,6 @@ public final class SimplifiedExpression {
             Set.of("CASE", "AND", "OR", "NOT", "<", "<=", "=", "<>", "!=", ">=", ">", "LIKE", "OVER", "ESCAPE");
 
     private static final Pattern NAME = Pattern.compile("[phvqo]\\d{1,9}");
-
-    private final Tokens tokens;
-    private final String text;
-
-    private SimplifiedExpression(Tokens tokens, String text) {
-        this.tokens = tokens;
-        this.text = text;
-    }
 
     /**
      * Simplifies a SQL expression for JSqlParser. Returns null if the expression is malformed or too long, or uses
@@ -74,10 +66,6 @@ public final class SimplifiedExpression {
             }
         }
         return new SimplifiedExpression(tokens, text.toString());
-    }
-
-    String text() {
-        return text;
     }
 
     /**

@@ -14,12 +14,12 @@ public final class XmlTree {
     private final Deque<Open> open = new ArrayDeque<>();
 
     public XmlTree() {
-        open.push(new Open("", Map.of(), 0));
+        open.push(new Open("", Map.of(), new ArrayList<>(), 0));
     }
 
     /** Starts an element. */
     public void open(String name, Map<String, String> attributes, int start) {
-        open.push(new Open(name, attributes, start));
+        open.push(new Open(name, attributes, new ArrayList<>(), start));
     }
 
     /** Ends the innermost open element. */
@@ -76,17 +76,5 @@ public final class XmlTree {
     }
 
     /** An element whose end tag has not been reached. */
-    private static final class Open {
-
-        private final String name;
-        private final Map<String, String> attributes;
-        private final int start;
-        private final List<XmlNode> children = new ArrayList<>();
-
-        Open(String name, Map<String, String> attributes, int start) {
-            this.name = name;
-            this.attributes = attributes;
-            this.start = start;
-        }
-    }
+    private record Open(String name, Map<String, String> attributes, List<XmlNode> children, int start) {}
 }

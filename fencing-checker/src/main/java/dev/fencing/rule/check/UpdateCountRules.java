@@ -25,13 +25,7 @@ import java.util.function.BiPredicate;
  * Decides whether a statement's update count can show that the worker was fenced out. The count of a plain INSERT
  * cannot, because the INSERT either succeeds or throws.
  */
-public final class UpdateCountRules {
-
-    private final Declarations declarations;
-
-    public UpdateCountRules(Declarations declarations) {
-        this.declarations = declarations;
-    }
+public record UpdateCountRules(Declarations declarations) {
 
     /** Whether the caller must test the update count. A non-job writer need not, because it is never fenced out. */
     public boolean matters(ParsedSql sql, WriteContext context) {

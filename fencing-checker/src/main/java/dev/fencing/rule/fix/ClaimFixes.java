@@ -9,28 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Generates candidate fixes that make a claim increment the epoch and return the new epoch to the worker. */
-final class ClaimFixes {
-
-    private final EpochClauses clauses;
-    private final StatementLayout layout;
-    private final Dialect dialect;
-    private final Tokens statement;
-    private final Optional<String> nextValue;
-
-    /**
-     * Creates a generator for one claim.
-     *
-     * @param statement the whole statement that contains the claim, including any WITH clause or enclosing SELECT
-     * @param nextValue the expression with which the other claims take their epochs from a sequence
-     */
-    ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement, Optional<String> nextValue) {
-        this.nextValue = nextValue;
-        this.statement = statement;
-        this.clauses = clauses;
-        this.layout = clauses.layout();
-        this.dialect = dialect;
-    }
+/**
+ * Generates candidate fixes that make a claim increment the epoch and return the new epoch to the worker.
+ *
+ * @param statement the whole statement that contains the claim, including any WITH clause or enclosing SELECT
+ * @param nextValue the expression with which the other claims take their epochs from a sequence
+ */
+record ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement, Optional<String> nextValue) {
 
     /**
      * Returns the candidate fixes for a claim. Each candidate is a list of edits.
@@ -90,6 +75,7 @@ final class ClaimFixes {
 
     /** Adds the epoch column to the statement's RETURNING, OUTPUT or enclosing SELECT list, if it has one. */
     private List<Edit> returnEpoch(String column, String parameter) {
+        StatementLayout layout = clauses.layout();
         for (String list : List.of("RETURNING", "OUTPUT")) {
             List<Integer> indexes = layout.indexesOf(list);
             if (!indexes.isEmpty()) {

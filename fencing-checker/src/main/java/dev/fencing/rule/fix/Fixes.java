@@ -24,25 +24,10 @@ import java.util.OptionalInt;
 /**
  * Generates candidate fixes, which add the epoch predicate to a write and make it store the epoch. Each candidate is a
  * guess at the author's intention; {@link VerifiedFix} keeps the first that the proof accepts.
+ *
+ * @param qualified whether columns must be qualified with the table's alias, as in JPQL
  */
-final class Fixes {
-
-    private final EpochClauses clauses;
-    private final StatementLayout layout;
-    private final Dialect dialect;
-    private final boolean qualified;
-
-    /**
-     * Creates a generator for one statement.
-     *
-     * @param qualified whether columns must be qualified with the table's alias, as in JPQL
-     */
-    private Fixes(EpochClauses clauses, Dialect dialect, boolean qualified) {
-        this.clauses = clauses;
-        this.qualified = qualified;
-        this.dialect = dialect;
-        this.layout = clauses.layout();
-    }
+record Fixes(EpochClauses clauses, Dialect dialect, boolean qualified) {
 
     /** Returns the candidates for a write to a fenced table. */
     static List<List<Edit>> of(
@@ -121,8 +106,8 @@ final class Fixes {
         if (write instanceof Write.Update update) {
             List<List<Edit>> conditions = conditionIsFenced ? EpochClauses.NO_CHANGE : withPredicate(write, epoch);
             // MySQL can assign to a joined table too, which may have its own epoch. PostgreSQL allows no qualifier.
-            boolean joinsTargets =
-                    !update.others().isEmpty() && layout.indexesOf("FROM").isEmpty();
+            boolean joinsTargets = !update.others().isEmpty()
+                    && clauses.layout().indexesOf("FROM").isEmpty();
             String stored = joinsTargets ? column(write, update.others()) : clauses.epochColumn();
             return EpochClauses.combine(clauses.stores(update.assignments(), stored, epoch), conditions);
         }
@@ -148,7 +133,7 @@ final class Fixes {
                 return List.of();
             }
             return change.condition().parts().stream()
-                    .filter(part -> layout.precedes("WHERE", part))
+                    .filter(part -> clauses.layout().precedes("WHERE", part))
                     .flatMap(where -> clauses.withoutOr(where).stream())
                     .toList();
         }
@@ -163,7 +148,7 @@ final class Fixes {
 
     /** Whether a fix may insert a new WHERE clause: the statement has none yet, and uses no table except its target. */
     private boolean canAddWhere(List<TableReference> others) {
-        return others.isEmpty() && layout.indexesOf("WHERE").isEmpty();
+        return others.isEmpty() && clauses.layout().indexesOf("WHERE").isEmpty();
     }
 
     private String column(Write.ToTable write, List<TableReference> others) {
@@ -183,11 +168,12 @@ final class Fixes {
     }
 
     private OptionalInt whereOffsetAfter(Target target) {
+        StatementLayout layout = clauses.layout();
         int next = layout.indexAt(target.written().end());
         if (target.alias().isPresent()) {
             next += layout.tokens().is(next, "AS") ? 2 : 1;
         }
-        int end = layout.tokens().get(next - 1).end();
+        int end = layout.endBefore(next);
         return layout.endsBeforeWhere(end) ? OptionalInt.of(end) : OptionalInt.empty();
     }
 }

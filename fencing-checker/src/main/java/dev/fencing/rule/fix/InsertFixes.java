@@ -12,17 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Generates candidate fixes for an INSERT: the epoch in its values, and the predicate in its upsert clause. */
-final class InsertFixes {
-
-    private final EpochClauses clauses;
-    private final StatementLayout layout;
-    private final Write.Insert insert;
-
-    InsertFixes(EpochClauses clauses, Write.Insert insert) {
-        this.clauses = clauses;
-        this.layout = clauses.layout();
-        this.insert = insert;
-    }
+record InsertFixes(EpochClauses clauses, Write.Insert insert) {
 
     /**
      * Returns the candidate fixes. Each candidate is a list of edits.
@@ -53,6 +43,7 @@ final class InsertFixes {
     }
 
     private Optional<List<Edit>> rows(String epoch) {
+        StatementLayout layout = clauses.layout();
         if (insert.columns().isEmpty()) {
             return Optional.empty();
         }
@@ -80,7 +71,7 @@ final class InsertFixes {
             if (close < 0) {
                 return Optional.empty();
             }
-            edits.add(Edits.insert(layout.tokens().get(close - 1).end(), ", " + clauses.epochColumn()));
+            edits.add(Edits.insert(layout.endBefore(close), ", " + clauses.epochColumn()));
         }
         return edits.isEmpty() ? Optional.empty() : Optional.of(edits);
     }
@@ -91,6 +82,7 @@ final class InsertFixes {
 
     /** Whether the INSERT has MySQL's form {@code INSERT INTO t SET a = 1}. */
     private boolean isSetForm() {
+        StatementLayout layout = clauses.layout();
         return layout.tokens().is(layout.indexAt(insert.target().written().end()), "SET");
     }
 
@@ -123,6 +115,7 @@ final class InsertFixes {
      * assignments would see its new value.
      */
     private List<List<Edit>> assigns(Write.OnExisting.Assigns assigns) {
+        StatementLayout layout = clauses.layout();
         String column = clauses.epochColumn();
         String incoming = assigns.incoming()
                 .map(row -> layout.spelled(row.name()).orElse(row.name()) + "."

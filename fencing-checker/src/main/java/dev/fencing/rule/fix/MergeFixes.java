@@ -13,22 +13,11 @@ import java.util.Optional;
  * Generates the candidate fix for a MERGE. It adds the epoch predicate to each UPDATE and DELETE branch, and stores the
  * claim's epoch in each UPDATE and INSERT branch.
  */
-final class MergeFixes {
-
-    private final EpochClauses clauses;
-    private final StatementLayout layout;
-    private final Write.Merge merge;
-    private final Dialect dialect;
-
-    MergeFixes(EpochClauses clauses, Write.Merge merge, Dialect dialect) {
-        this.clauses = clauses;
-        this.dialect = dialect;
-        this.layout = clauses.layout();
-        this.merge = merge;
-    }
+record MergeFixes(EpochClauses clauses, Write.Merge merge, Dialect dialect) {
 
     /** Returns a single candidate that fixes all WHEN branches, or no candidate if any branch cannot be fixed. */
     List<List<Edit>> candidates(String epoch) {
+        StatementLayout layout = clauses.layout();
         List<Edit> edits = new ArrayList<>();
         int branch = 0;
         for (int then : layout.indexesOf("THEN")) {
@@ -85,8 +74,7 @@ final class MergeFixes {
         if (parts.isEmpty()) {
             return dialect.mergeConditionsStandBehind()
                     ? Optional.empty()
-                    : Optional.of(
-                            List.of(Edits.insert(layout.tokens().get(then - 1).end(), " AND " + predicate)));
+                    : Optional.of(List.of(Edits.insert(clauses.layout().endBefore(then), " AND " + predicate)));
         }
         return parts.size() == 1
                 ? Optional.of(clauses.restrict(parts.get(0), predicate, epoch).get(0))
@@ -94,6 +82,7 @@ final class MergeFixes {
     }
 
     private Optional<List<Edit>> inserted(Write.Branch.Inserts inserts, int then, String epoch) {
+        StatementLayout layout = clauses.layout();
         int close = layout.closing(then + 2);
         if (inserts.columns().isEmpty()
                 || close < 0
@@ -106,7 +95,7 @@ final class MergeFixes {
         }
         Tokens last = inserts.values().get(inserts.values().size() - 1);
         return Optional.of(List.of(
-                Edits.insert(layout.tokens().get(close - 1).end(), ", " + clauses.epochColumn()),
+                Edits.insert(layout.endBefore(close), ", " + clauses.epochColumn()),
                 Edits.insert(last.end(), ", " + epoch)));
     }
 }

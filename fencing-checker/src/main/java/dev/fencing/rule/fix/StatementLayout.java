@@ -10,25 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Locates the clauses and tokens of one statement, so that a fix can insert text at the right offsets. */
-final class StatementLayout {
+record StatementLayout(Tokens tokens, TokenCursor cursor) {
 
     /** The keywords that can follow a WHERE clause. A new WHERE clause can be inserted directly before them. */
     private static final List<String> AFTER_WHERE = List.of("RETURNING", "ORDER", "LIMIT", "OPTION");
 
-    private final Tokens statement;
-    private final TokenCursor cursor;
-
-    private StatementLayout(Tokens statement) {
-        this.statement = statement;
-        this.cursor = TokenCursor.of(statement);
-    }
-
     static StatementLayout of(Tokens statement) {
-        return new StatementLayout(statement);
-    }
-
-    Tokens tokens() {
-        return statement;
+        return new StatementLayout(statement, TokenCursor.of(statement));
     }
 
     /**
@@ -36,12 +24,17 @@ final class StatementLayout {
      * tokens if there is none.
      */
     int indexAt(int offset) {
-        return SortedLists.lowerBound(statement.list(), Token::start, offset);
+        return SortedLists.lowerBound(tokens.list(), Token::start, offset);
+    }
+
+    /** Returns the text offset after the token that precedes the one at {@code index}. */
+    int endBefore(int index) {
+        return tokens.get(index - 1).end();
     }
 
     /** Whether the token directly before {@code part} is the keyword {@code word}. */
     boolean precedes(String word, Tokens part) {
-        return !part.isEmpty() && statement.is(indexAt(part.start()) - 1, word);
+        return !part.isEmpty() && tokens.is(indexAt(part.start()) - 1, word);
     }
 
     /**
@@ -56,14 +49,14 @@ final class StatementLayout {
      * Returns the index of the parenthesis that closes the one at {@code index}, or a negative number if there is none.
      */
     int closing(int index) {
-        return statement.is(index, "(") ? cursor.closing(index) : -1;
+        return tokens.is(index, "(") ? cursor.closing(index) : -1;
     }
 
     /** Returns the token indexes at which a keyword occurs outside parentheses and CASE expressions. */
     List<Integer> indexesOf(String word) {
         List<Integer> indexes = new ArrayList<>();
-        for (int i = 0; i < statement.size(); i = next(i)) {
-            if (statement.is(i, word)) {
+        for (int i = 0; i < tokens.size(); i = next(i)) {
+            if (tokens.is(i, word)) {
                 indexes.add(i);
             }
         }
@@ -75,7 +68,7 @@ final class StatementLayout {
      * {@code to}.
      */
     boolean has(int from, int to, String... words) {
-        return cursor.findFirst(from, to, i -> statement.isAny(i, words)) < to;
+        return cursor.findFirst(from, to, i -> tokens.isAny(i, words)) < to;
     }
 
     /**
@@ -84,7 +77,7 @@ final class StatementLayout {
      */
     int endOfAssignment(int offset) {
         int next = indexAt(offset);
-        return statement.is(next, ")") ? statement.get(next).end() : offset;
+        return tokens.is(next, ")") ? tokens.get(next).end() : offset;
     }
 
     /**
@@ -93,23 +86,23 @@ final class StatementLayout {
      */
     boolean endsBeforeWhere(int offset) {
         int next = indexAt(offset);
-        return next >= statement.size() || AFTER_WHERE.stream().anyMatch(word -> statement.is(next, word));
+        return next >= tokens.size() || AFTER_WHERE.stream().anyMatch(word -> tokens.is(next, word));
     }
 
     /** Returns a name as the statement first spells it, with its quotes and letter case. */
     Optional<String> spelled(String name) {
-        return statement.list().stream()
+        return tokens.list().stream()
                 .filter(t -> t.isName() && t.value().equalsIgnoreCase(name))
                 .findFirst()
                 .map(this::written);
     }
 
     String written(Token token) {
-        return statement.text().chars().substring(token.start(), token.end());
+        return tokens.text().chars().substring(token.start(), token.end());
     }
 
     boolean isNamed(int index, String name) {
-        return cursor.isName(index) && statement.get(index).value().equalsIgnoreCase(name);
+        return cursor.isName(index) && tokens.get(index).value().equalsIgnoreCase(name);
     }
 
     boolean isParameter(int index) {

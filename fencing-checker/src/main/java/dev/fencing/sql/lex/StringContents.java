@@ -6,20 +6,10 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 
 /** Decodes strings and quoted names: removes the quotes and resolves escapes, keeping track of source positions. */
-public final class StringContents {
-
-    private final Chars text;
-    private final Dialect dialect;
-    private final Sink sink;
-
-    private StringContents(Chars text, Dialect dialect, Sink sink) {
-        this.text = text;
-        this.dialect = dialect;
-        this.sink = sink;
-    }
+public record StringContents(Chars text, Dialect dialect, StringContents.Sink sink) {
 
     /** Receives the parts of the decoded content in order. */
-    private interface Sink {
+    interface Sink {
 
         /** Receives a range of characters that need no decoding. */
         void plain(int from, int to);
