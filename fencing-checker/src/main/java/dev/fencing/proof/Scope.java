@@ -52,8 +52,7 @@ public record Scope(
             List<TableReference> others,
             ProofRules rules) {
         Target target = write.target();
-        Optional<TableName> name =
-                target.name() instanceof Target.Name.Known known ? Optional.of(known.table()) : Optional.empty();
+        Optional<TableName> name = Target.tableOf(write);
         return new Scope(
                 target.alias().or(() -> name.map(TableName::name)).orElse(""),
                 target.alias().isPresent() ? Optional.empty() : name.flatMap(TableName::schema),

@@ -2,8 +2,10 @@ package dev.fencing.write;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The conjunction of conditions that hold for every written row.
@@ -37,5 +39,10 @@ public record Condition(List<Tokens> parts) {
     /** Returns the conditions of an UPDATE or DELETE, such as its WHERE clause. Other writes have none. */
     public static List<Tokens> partsOf(Write write) {
         return write instanceof Write.UpdateOrDelete change ? change.condition().parts() : List.of();
+    }
+
+    /** Returns the tests that those conditions combine with AND. */
+    public static Stream<Tokens> conjunctsOf(Write write) {
+        return partsOf(write).stream().flatMap(part -> BooleanExpression.conjuncts(part).stream());
     }
 }

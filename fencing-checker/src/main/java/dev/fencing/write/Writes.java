@@ -13,6 +13,18 @@ public final class Writes {
         return write instanceof Write.Insert insert && !(insert.onExisting() instanceof Write.OnExisting.Upsert);
     }
 
+    /** Whether a write is an insert that may update an existing row instead. */
+    public static boolean isUpsert(Write write) {
+        return write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert;
+    }
+
+    /** Whether a write is a delete, or a merge with a branch that deletes. */
+    public static boolean deletes(Write write) {
+        return write instanceof Write.Delete
+                || (write instanceof Write.Merge merge
+                        && merge.branches().stream().anyMatch(Write.Branch.Deletes.class::isInstance));
+    }
+
     /** Returns what an update, an upsert or a merge assigns in an existing row. */
     public static List<Assignment> assignments(Write write) {
         if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert upsert) {

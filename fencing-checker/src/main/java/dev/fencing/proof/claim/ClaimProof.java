@@ -18,6 +18,7 @@ import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
 import dev.fencing.write.TableReference;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -94,8 +95,7 @@ public final class ClaimProof {
     }
 
     private static boolean isUpsert(Write write) {
-        return write instanceof Write.Merge
-                || (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert);
+        return write instanceof Write.Merge || Writes.isUpsert(write);
     }
 
     /** Returns the move of a query that locks a row of the table by its epoch, as a claim check does. */
@@ -159,17 +159,15 @@ public final class ClaimProof {
 
     private ClaimVerdict inserted(Write.Insert insert) {
         List<TableReference> sources = insert.source() instanceof Write.Source.Query query ? query.from() : List.of();
-        Optional<List<Select>> rows = InsertProof.rows(insert.source());
-        Map<String, List<Tokens>> values = insert.columns().isPresent() && rows.isPresent()
-                ? InsertedRows.values(insert.columns().get(), rows.get())
-                : new HashMap<>();
-        values = new HashMap<>(values);
+        List<Select> rows = InsertProof.rows(insert.source()).orElse(List.of());
+        Map<String, List<Tokens>> values =
+                new HashMap<>(InsertedRows.values(insert.columns().orElse(List.of()), rows));
         values.replaceAll((column, all) -> all.stream()
                 .map(value -> RowChange.inlined(column, value, table, setting))
                 .toList());
         Scope scope = scope(sources);
         ClaimVerdict existing = existing(insert, scope, values);
-        return added(insert.columns().orElse(List.of()), rows.orElse(List.of()), scope, existing);
+        return added(insert.columns().orElse(List.of()), rows, scope, existing);
     }
 
     private ClaimVerdict changed(Scope scope, List<Assignment> assignments, List<Tokens> where, boolean inOrder) {

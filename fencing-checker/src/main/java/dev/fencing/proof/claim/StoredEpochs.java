@@ -1,11 +1,11 @@
 package dev.fencing.proof.claim;
 
 import dev.fencing.proof.fence.InsertProof;
-import dev.fencing.proof.fence.InsertedRows;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,23 +38,8 @@ public final class StoredEpochs {
     }
 
     static Stream<Tokens> of(Write write, ClaimTable table) {
-        if (write instanceof Write.Update update) {
-            return assigned(update.assignments(), table);
-        } else if (write instanceof Write.Insert insert) {
-            Stream<Tokens> first = InsertProof.rows(insert.source())
-                    .flatMap(rows -> insert.columns().map(columns -> InsertedRows.values(columns, rows)))
-                    .stream()
-                    .flatMap(values -> values.getOrDefault(table.epochColumn(), List.of()).stream());
-            return insert.onExisting() instanceof Write.OnExisting.Upsert upsert
-                    ? Stream.concat(first, assigned(upsert.assignments(), table))
-                    : first;
-        }
-        return write instanceof Write.Merge merge
-                ? merge.branches().stream()
-                        .flatMap(branch -> branch instanceof Write.Branch.Updates updates
-                                ? assigned(updates.assignments(), table)
-                                : Stream.empty())
-                : Stream.empty();
+        Stream<Tokens> inserted = InsertProof.values(write).getOrDefault(table.epochColumn(), List.of()).stream();
+        return Stream.concat(inserted, assigned(Writes.assignments(write), table));
     }
 
     private static Stream<Tokens> assigned(List<Assignment> assignments, ClaimTable table) {

@@ -89,6 +89,17 @@ public record InsertProof(Write.Insert insert, FencedTable table, ProofRules rul
     }
 
     /**
+     * Maps each column of an insert to its value in every row. The map is empty for other writes, and if any value is
+     * unknown.
+     */
+    public static Map<String, List<Tokens>> values(Write write) {
+        return write instanceof Write.Insert insert && insert.columns().isPresent()
+                ? InsertedRows.values(
+                        insert.columns().get(), rows(insert.source()).orElse(List.of()))
+                : Map.of();
+    }
+
+    /**
      * Replaces {@code SELECT *} from a derived table with the values that it returns. For example, {@code SELECT * FROM
      * (VALUES (1, :a), (2, :b)) v(id, epoch)} gives the rows {@code (1, :a)} and {@code (2, :b)}. If the values are
      * unknown, returns the query unchanged.

@@ -10,7 +10,6 @@ import dev.fencing.proof.claim.Move;
 import dev.fencing.proof.claim.RoutineLock;
 import dev.fencing.proof.claim.RoutineLocks;
 import dev.fencing.proof.fence.InsertProof;
-import dev.fencing.proof.fence.InsertedRows;
 import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
@@ -38,6 +37,7 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
+import dev.fencing.write.Writes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -200,16 +200,10 @@ final class ClaimRules {
      * parameter, and whatever it holds, the insert changes no row that a worker has claimed.
      */
     private ClaimSetting withNewJob(Write.ToTable write, ClaimTable table, ClaimSetting setting) {
-        if (setting.inClaimMethod()
-                || !(write instanceof Write.Insert insert)
-                || insert.onExisting() instanceof Write.OnExisting.Upsert) {
+        if (setting.inClaimMethod() || !Writes.onlyInserts(write)) {
             return setting;
         }
-        List<Token> first = InsertProof.rows(insert.source())
-                .flatMap(rows -> insert.columns().map(columns -> InsertedRows.values(columns, rows)))
-                .map(values -> values.getOrDefault(table.epochColumn(), List.of()))
-                .orElse(List.of())
-                .stream()
+        List<Token> first = InsertProof.values(write).getOrDefault(table.epochColumn(), List.of()).stream()
                 .flatMap(Tokens::parameters)
                 .filter(token -> setting.bound()
                         .apply(token)
@@ -260,7 +254,7 @@ final class ClaimRules {
                 && ClaimProof.check(write, seen.withLease(ClaimTable.LeaseKind.HEARTBEAT), rules, setting)
                         instanceof ClaimVerdict.Sound heartbeat
                 && expiry.claims() == heartbeat.claims()
-                && !deletes(write);
+                && !Writes.deletes(write);
         return indifferent ? table.leaseKind() : evidence.assumeLease(table);
     }
 
@@ -313,7 +307,7 @@ final class ClaimRules {
                 .map(value -> ClaimMessages.boundToOther(
                         table, Messages.boundToOther(WriteKindNames.of(write), table.name(), value, wording)))
                 .or(() -> bindings.other(sound.uses()).map(value -> ClaimMessages.storesOther(table, value, wording)))
-                .or(() -> deletes(write)
+                .or(() -> Writes.deletes(write)
                                 && keys.addDelete(origin instanceof SqlOrigin.Migration
                                         && write.writeScope().kind() == WriteScope.Kind.SCRIPT)
                         ? Optional.of(ClaimMessages.restart(table, wording))
@@ -332,11 +326,5 @@ final class ClaimRules {
                 write instanceof Write.UpdateOrDelete change && change.others().isEmpty();
         // No two claims have the same ticket.
         return singleTable && !table.hasTicket() && ClaimWrites.omitsKey(table, write);
-    }
-
-    private static boolean deletes(Write write) {
-        return write instanceof Write.Delete
-                || (write instanceof Write.Merge merge
-                        && merge.branches().stream().anyMatch(Write.Branch.Deletes.class::isInstance));
     }
 }

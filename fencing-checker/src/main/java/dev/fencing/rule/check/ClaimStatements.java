@@ -27,6 +27,7 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -69,22 +70,21 @@ public record ClaimStatements(Declarations declarations) {
         ClaimSetting setting = setting(text, context).asClaimMethod();
         List<Claim> claims = new ArrayList<>();
         for (Write write : text.writes()) {
-            if (write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Known known) {
-                ClaimTable table = declarations.claim(known.table()).orElse(null);
-                if (table != null
-                        && ClaimProof.check(toTable, table, ProofRules.CODE, setting)
-                                instanceof ClaimVerdict.Sound sound) {
-                    sound.grant()
-                            .ifPresent(grant -> claims.add(new Claim(
-                                    grant,
-                                    values(grant.stored(), setting),
-                                    grant.tickets().stream()
-                                            .flatMap(each -> setting.bound().apply(each).stream())
-                                            .toList(),
-                                    RowKeys.of(write, text.tokens(), table),
-                                    ClaimOutput.of(text.tokens(), write, table),
-                                    inSession(write, text))));
-                }
+            ClaimTable table =
+                    Target.tableOf(write).flatMap(declarations::claim).orElse(null);
+            if (table != null
+                    && write instanceof Write.ToTable toTable
+                    && ClaimProof.check(toTable, table, ProofRules.CODE, setting) instanceof ClaimVerdict.Sound sound) {
+                sound.grant()
+                        .ifPresent(grant -> claims.add(new Claim(
+                                grant,
+                                values(grant.stored(), setting),
+                                grant.tickets().stream()
+                                        .flatMap(each -> setting.bound().apply(each).stream())
+                                        .toList(),
+                                RowKeys.of(write, text.tokens(), table),
+                                ClaimOutput.of(text.tokens(), write, table),
+                                inSession(write, text))));
             }
         }
         return claims;
@@ -96,8 +96,7 @@ public record ClaimStatements(Declarations declarations) {
         ClaimSetting setting = setting(text, context);
         return text.writes().stream()
                 .anyMatch(write -> write instanceof Write.ToTable toTable
-                        && !(write instanceof Write.Insert insert
-                                && !(insert.onExisting() instanceof Write.OnExisting.Upsert))
+                        && !Writes.onlyInserts(write)
                         && Target.tableOf(write)
                                 .flatMap(declarations::claim)
                                 .filter(table -> !(ClaimProof.check(toTable, table, ProofRules.CODE, setting)

@@ -8,7 +8,6 @@ import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.claim.RowKeys;
 import dev.fencing.proof.fence.InsertProof;
-import dev.fencing.proof.fence.InsertedRows;
 import dev.fencing.proof.fence.JobRowCheck;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.context.ConfiguredTables;
@@ -84,13 +83,7 @@ public record KeyedRow(ClaimTable table, boolean isInsert, List<Part> key) {
 
     static Map<String, Term> inserted(Write write) {
         Map<String, Term> values = new HashMap<>();
-        if (write instanceof Write.Insert insert) {
-            InsertProof.rows(insert.source())
-                    .flatMap(rows -> insert.columns().map(columns -> InsertedRows.values(columns, rows)))
-                    .orElse(Map.of())
-                    .forEach((column, all) ->
-                            all.stream().findFirst().ifPresent(value -> values.put(column, TermParser.parse(value))));
-        }
+        InsertProof.values(write).forEach((column, all) -> values.put(column, TermParser.parse(all.get(0))));
         return values;
     }
 

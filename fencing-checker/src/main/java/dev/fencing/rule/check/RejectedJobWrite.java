@@ -14,7 +14,6 @@ import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.message.ClaimMessages;
 import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
 import dev.fencing.write.Condition;
@@ -45,8 +44,7 @@ record RejectedJobWrite(
         if (!target.hasStatus()) {
             return List.of();
         }
-        return Condition.partsOf(declared.write()).stream()
-                .flatMap(part -> BooleanExpression.conjuncts(part).stream())
+        return Condition.conjunctsOf(declared.write())
                 .filter(part -> part.names().anyMatch(target.statusColumn()::equals))
                 .flatMap(part -> ProtocolRules.literals(part, setting).stream())
                 .distinct()

@@ -19,6 +19,7 @@ import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
+import dev.fencing.write.Writes;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,8 +87,7 @@ record RowFenceRules(
         // A condition that requires an equal epoch is meant for a row that the job has stamped.
         boolean isStamped = matchesEqual && ClaimWrites.requiresValue(write.write(), table.epochColumn());
         // An upsert meets its own row whenever a key repeats, and on MySQL the count does not show the refusal.
-        boolean isUpsert =
-                write.write() instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Upsert;
+        boolean isUpsert = Writes.isUpsert(write.write());
         if ((isStamped || isUpsert) && Repeats.areRefusedBy(table)) {
             FencedTable reentrant = Repeats.allowedIn(table);
             Diagnostic fixed =

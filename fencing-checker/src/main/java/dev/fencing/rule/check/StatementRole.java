@@ -287,13 +287,12 @@ public record StatementRole(
     }
 
     private static Optional<TableName> checkedTable(Write write, Declarations declarations) {
-        return write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Known known
-                ? declarations
-                        .fenced(known.table())
-                        .filter(table -> !table.hasEpochColumn()
-                                && ClaimCheck.of(toTable, ProofRules.CODE, declarations) instanceof ClaimCheck.Checked)
-                        .map(FencedTable::name)
-                : Optional.empty();
+        return Target.tableOf(write)
+                .flatMap(declarations::fenced)
+                .filter(table -> !table.hasEpochColumn()
+                        && write instanceof Write.ToTable toTable
+                        && ClaimCheck.of(toTable, ProofRules.CODE, declarations) instanceof ClaimCheck.Checked)
+                .map(FencedTable::name);
     }
 
     private static boolean grants(Write write, ClaimTable table) {

@@ -42,7 +42,7 @@ public record SeenUpdate(
         boolean isTopLevel = write.writeScope().kind() == WriteScope.Kind.SCRIPT;
         List<Assignment> changes = Writes.assignments(write);
         List<Assignment> assignments = changes.isEmpty() ? inserted(write) : changes;
-        if ((assignments.isEmpty() && !(write instanceof Write.Delete) && !deletesMatches(write))
+        if ((assignments.isEmpty() && !Writes.deletes(write))
                 || (isTopLevel && !origin.canBindEpoch(step.hasParameters()))) {
             return Optional.empty();
         }
@@ -75,10 +75,5 @@ public record SeenUpdate(
         return IntStream.range(0, Math.min(columns.size(), row.size()))
                 .mapToObj(i -> new Assignment(Optional.empty(), columns.get(i), row.get(i)))
                 .toList();
-    }
-
-    private static boolean deletesMatches(Write write) {
-        return write instanceof Write.Merge merge
-                && merge.branches().stream().anyMatch(Write.Branch.Deletes.class::isInstance);
     }
 }

@@ -66,8 +66,7 @@ public final class ClaimWrites {
         return (hasLimit(write) || mentions(write, table.statusColumn()))
                 && hasNoSignOfHolder(table, write)
                 && table.keyColumns().stream().noneMatch(column -> mentions(write, column))
-                && Condition.partsOf(write).stream()
-                        .flatMap(part -> BooleanExpression.conjuncts(part).stream())
+                && Condition.conjunctsOf(write)
                         .allMatch(test ->
                                 !test.has(TokenKind.PARAMETER) || isRange(test) || test.mentions(table.statusColumn()));
     }
@@ -78,8 +77,7 @@ public final class ClaimWrites {
 
     /** Whether its whole condition requires a column to equal a parameter. */
     public static boolean requiresValue(Write write, String column) {
-        return Condition.partsOf(write).stream()
-                .flatMap(part -> BooleanExpression.conjuncts(part).stream())
+        return Condition.conjunctsOf(write)
                 .anyMatch(test -> BooleanExpression.of(test, true) instanceof BooleanExpression.Comparison comparison
                         && comparison.operator() == BooleanExpression.Operator.EQUAL
                         && test.mentions(column)
@@ -121,8 +119,7 @@ public final class ClaimWrites {
 
     /** Whether each such limit is a test of the lease alone. */
     public static boolean limitsOnlyLease(ClaimTable table, Write write) {
-        return Condition.partsOf(write).stream()
-                .flatMap(part -> BooleanExpression.conjuncts(part).stream())
+        return Condition.conjunctsOf(write)
                 .filter(ClaimWrites::isRange)
                 .allMatch(test -> test.mentions(table.leaseColumn()) && !test.hasAny("OR"));
     }
