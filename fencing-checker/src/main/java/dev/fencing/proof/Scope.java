@@ -103,9 +103,9 @@ public record Scope(
         return term instanceof Term.Column column && column.name().equals(name) && isTarget(column.qualifiers());
     }
 
-    /** Parses a condition by the rules of the database. */
+    /** Parses a condition, in which {@code ||} may mean OR, as in MySQL. */
     public BooleanExpression condition(Tokens written) {
-        return BooleanExpression.of(written, epochNames().rules().pipesMayBeOr());
+        return BooleanExpression.of(written, true);
     }
 
     /**

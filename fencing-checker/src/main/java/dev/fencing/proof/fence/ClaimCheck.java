@@ -120,7 +120,7 @@ public record ClaimCheck(Write.ToTable write, ProofRules rules, Declarations dec
     }
 
     private Result condition(Tokens condition) {
-        return condition(BooleanExpression.of(condition, rules.pipesMayBeOr()));
+        return condition(BooleanExpression.of(condition, true));
     }
 
     private Result condition(BooleanExpression expression) {
@@ -161,7 +161,7 @@ public record ClaimCheck(Write.ToTable write, ProofRules rules, Declarations dec
                     "does not require " + rules.wording().column(table.epochColumn()) + " to equal the claim's epoch",
                     table.epochColumn()));
         }
-        BooleanExpression where = BooleanExpression.of(select.where(), rules.pipesMayBeOr());
+        BooleanExpression where = BooleanExpression.of(select.where(), true);
         if (!table.keyColumns().stream()
                 .allMatch(column ->
                         requiresOneValue(where, scope, column) || equalsFixedColumn(select.where(), scope, column))) {

@@ -1,6 +1,7 @@
 package dev.fencing.rule.check;
 
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite.Effect;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.SqlOrigin;
@@ -114,6 +115,7 @@ final class LimitRules {
                 step.statement().extentOf(write),
                 tables,
                 tables.isEmpty() ? Optional.empty() : Optional.of("statement"),
-                Optional.of(diagnostic));
+                Optional.of(diagnostic),
+                Effect.OTHER);
     }
 }

@@ -52,7 +52,8 @@ public record PendingResult(
             Tokens extent,
             List<TableName> tables,
             Optional<String> kind,
-            Optional<Diagnostic> diagnostic) {
+            Optional<Diagnostic> diagnostic,
+            Effect effect) {
         this(
                 step.script(),
                 step.index(),
@@ -64,7 +65,7 @@ public record PendingResult(
                 diagnostic,
                 Optional.empty(),
                 false,
-                Effect.OTHER);
+                effect);
     }
 
     /** Creates the result for a write. Its range runs from the verb to the end of the table name. */
@@ -80,19 +81,8 @@ public record PendingResult(
         }
         int start = ParsedScript.start(write.at());
         int end = Math.max(start, ParsedScript.end(last));
-        List<Extent> extents = List.of(Extent.of(step.statement().extentOf(write)));
-        return new PendingResult(
-                step.script(),
-                step.index(),
-                start,
-                end,
-                extents,
-                tables,
-                kind,
-                diagnostic,
-                Optional.empty(),
-                false,
-                effect(write));
+        Tokens extent = step.statement().extentOf(write);
+        return new PendingResult(step, start, end, extent, tables, kind, diagnostic, effect(write));
     }
 
     private static Effect effect(Write write) {
@@ -113,7 +103,8 @@ public record PendingResult(
     public static PendingResult ofChange(
             ParsedScript.Step step, Tokens at, TableName table, Optional<Diagnostic> diagnostic) {
         int end = ParsedScript.end(at.part(0, Math.min(3, at.size())));
-        return new PendingResult(step, ParsedScript.start(at), end, at, List.of(table), Optional.empty(), diagnostic);
+        return new PendingResult(
+                step, ParsedScript.start(at), end, at, List.of(table), Optional.empty(), diagnostic, Effect.OTHER);
     }
 
     public PendingResult with(Optional<String> newKind, Optional<Diagnostic> newDiagnostic) {
