@@ -184,10 +184,8 @@ final class DeclarationTrees {
     }
 
     private Method method(MethodTree method) {
-        List<Parameter> parameters = new ArrayList<>();
-        for (VariableTree parameter : method.getParameters()) {
-            parameters.add(statements.parameter(parameter));
-        }
+        List<Parameter> parameters =
+                method.getParameters().stream().map(statements::parameter).toList();
         return new Method(
                 positions.span(method),
                 method.getName().toString(),

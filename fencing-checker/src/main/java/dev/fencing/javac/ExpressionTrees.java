@@ -25,7 +25,6 @@ import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.UnaryTree;
-import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
@@ -336,10 +335,8 @@ final class ExpressionTrees {
     }
 
     private Expression lambda(LambdaExpressionTree lambda, Span span) {
-        List<Parameter> parameters = new ArrayList<>();
-        for (VariableTree parameter : lambda.getParameters()) {
-            parameters.add(statements.parameter(parameter));
-        }
+        List<Parameter> parameters =
+                lambda.getParameters().stream().map(statements::parameter).toList();
         Tree body = lambda.getBody();
         boolean expression = !(body instanceof BlockTree);
         Statement read = body instanceof BlockTree block

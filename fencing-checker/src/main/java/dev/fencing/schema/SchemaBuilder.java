@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Computes a schema by applying changes in order. */
 public final class SchemaBuilder {
@@ -183,7 +184,6 @@ public final class SchemaBuilder {
     }
 
     private void rename(TableName from, TableName to) {
-        List<Table> renamed = schema.tables(from);
         List<Schema.View> views = schema.views.getOrDefault(from.name(), new ArrayList<>()).stream()
                 .filter(v -> v.name().matches(from))
                 .toList();
@@ -194,11 +194,11 @@ public final class SchemaBuilder {
             });
             return;
         }
-        for (Table table : renamed.isEmpty() ? List.of(newTable(from)) : renamed) {
+        alterTables(from, table -> {
             unindex(table);
             table.rename(to);
             index(table);
-        }
+        });
     }
 
     private void put(Table table, ForeignKey key) {
@@ -255,27 +255,23 @@ public final class SchemaBuilder {
     }
 
     private void unindex(Table table) {
-        String name = table.name().name();
-        List<Table> same = schema.tablesByName.getOrDefault(name, new ArrayList<>());
-        same.remove(table);
-        if (same.isEmpty()) {
-            schema.tablesByName.remove(name);
-        }
+        remove(schema.tablesByName, table.name(), table::equals);
     }
 
     private void dropView(TableName name) {
-        List<Schema.View> same = schema.views.getOrDefault(name.name(), new ArrayList<>());
-        same.removeIf(v -> v.name().matches(name));
-        if (same.isEmpty()) {
-            schema.views.remove(name.name());
-        }
+        remove(schema.views, name, view -> view.name().matches(name));
     }
 
     private void dropSynonym(TableName name) {
-        List<Schema.Synonym> same = schema.synonyms.getOrDefault(name.name(), new ArrayList<>());
-        same.removeIf(s -> s.name().matches(name));
+        remove(schema.synonyms, name, synonym -> synonym.name().matches(name));
+    }
+
+    /** Removes objects from an index by name, and the name with the last of them. */
+    private static <T> void remove(Map<String, List<T>> index, TableName name, Predicate<T> removed) {
+        List<T> same = index.getOrDefault(name.name(), new ArrayList<>());
+        same.removeIf(removed);
         if (same.isEmpty()) {
-            schema.synonyms.remove(name.name());
+            index.remove(name.name());
         }
     }
 }

@@ -135,28 +135,20 @@ public final class Declarations {
     /** Renames a table. If the new name is declared too, the two declarations must agree. */
     Declarations renamed(TableName from, TableName to, List<String> otherNames) {
         Spelling spelling = spelling(from);
+        List<FencedTable> oldFenced =
+                fenced.stream().filter(table -> table.name().equals(from)).toList();
+        List<ClaimTable> oldClaims =
+                claims.stream().filter(table -> table.name().equals(from)).toList();
         Declarations moved = new Declarations(
-                fenced.stream()
-                        .filter(table -> table.name().equals(from))
-                        .map(table -> table.named(to))
-                        .toList(),
-                claims.stream()
-                        .filter(table -> table.name().equals(from))
+                oldFenced.stream().map(table -> table.named(to)).toList(),
+                oldClaims.stream()
                         .map(table -> table.renamed(to, table.epochColumn()))
                         .toList(),
                 Map.of(to, from.name().equals(to.name()) ? spelling : spelling.withTable(Optional.empty())),
                 entity(from).map(name -> Map.of(to, name)).orElse(Map.of()),
                 Map.of(to, otherNames));
-        return (from.equals(to)
-                        ? this
-                        : without(new Declarations(
-                                fenced.stream()
-                                        .filter(table -> table.name().equals(from))
-                                        .toList(),
-                                claims.stream()
-                                        .filter(table -> table.name().equals(from))
-                                        .toList())))
-                .and(moved);
+        Declarations rest = from.equals(to) ? this : without(new Declarations(oldFenced, oldClaims));
+        return rest.and(moved);
     }
 
     /** Returns the fenced table that this name refers to, if any. */

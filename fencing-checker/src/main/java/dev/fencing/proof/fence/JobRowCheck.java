@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Recognises a claim check that is a statement of its own. It updates, deletes or locks one row of a claim table, which
@@ -120,5 +121,17 @@ public final class JobRowCheck {
             }
         });
         return required;
+    }
+
+    /** Returns the parameter that a condition requires of each key column, or none unless they select one row. */
+    public static List<Token> key(ClaimTable table, String name, List<Tokens> where) {
+        Map<String, Term> required = required(name, where);
+        List<Token> key = table.keyColumns().stream()
+                .flatMap(column -> required.get(column) instanceof Term.Parameter value
+                        ? Stream.of(value.token())
+                        : Stream.empty())
+                .toList();
+        boolean isWhole = key.size() == table.keyColumns().size();
+        return isWhole && where.stream().noneMatch(part -> part.has(TokenKind.HOLE)) ? key : List.of();
     }
 }

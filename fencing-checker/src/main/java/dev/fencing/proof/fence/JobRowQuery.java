@@ -3,7 +3,6 @@ package dev.fencing.proof.fence;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Token;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Join;
 import dev.fencing.sql.syntax.LockClause;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A query whose rows are those of a claim table. */
 public record JobRowQuery(Select select, TableSource source, ClaimTable table) {
@@ -103,13 +101,7 @@ public record JobRowQuery(Select select, TableSource source, ClaimTable table) {
 
     /** Returns the parameter of each key column, or none unless they select one row. */
     public List<Token> key() {
-        Map<String, Term> required = JobRowCheck.required(alias(), List.of(select.where()));
-        List<Token> key = table.keyColumns().stream()
-                .flatMap(each -> required.get(each) instanceof Term.Parameter parameter
-                        ? Stream.of(parameter.token())
-                        : Stream.empty())
-                .toList();
-        return key.size() == table.keyColumns().size() && !select.where().has(TokenKind.HOLE) ? key : List.of();
+        return JobRowCheck.key(table, alias(), List.of(select.where()));
     }
 
     private boolean isPlainRoot() {

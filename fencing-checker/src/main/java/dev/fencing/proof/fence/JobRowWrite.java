@@ -12,9 +12,7 @@ import dev.fencing.write.Condition;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Which rows of a claim table a statement writes.
@@ -39,18 +37,9 @@ public record JobRowWrite(ClaimTable table, List<Token> key, Rows rows, boolean 
 
     private static JobRowWrite of(Write.ToTable write, ClaimTable table) {
         List<Tokens> where = Condition.partsOf(write);
-        Map<String, Term> required =
-                JobRowCheck.required(write.target().alias().orElse(table.name().name()), where);
-        List<Token> key = table.keyColumns().stream()
-                .flatMap(column -> required.get(column) instanceof Term.Parameter value
-                        ? Stream.of(value.token())
-                        : Stream.empty())
-                .toList();
-        boolean hasKey = !key.isEmpty()
-                && key.size() == table.keyColumns().size()
-                && where.stream().noneMatch(part -> part.has(TokenKind.HOLE));
-
-        boolean isOneRow = hasKey
+        List<Token> key = JobRowCheck.key(
+                table, write.target().alias().orElse(table.name().name()), where);
+        boolean isOneRow = !key.isEmpty()
                 || (write instanceof Write.Insert insert
                         && !(insert.source() instanceof Write.Source.Query)
                         && InsertProof.rows(insert.source())
@@ -63,7 +52,7 @@ public record JobRowWrite(ClaimTable table, List<Token> key, Rows rows, boolean 
                         || update.assignments().stream()
                                 .anyMatch(each -> each.column().equals(table.epochColumn())
                                         && each.value().has(TokenKind.PARAMETER)));
-        return new JobRowWrite(table, hasKey ? key : List.of(), rows(write, isOneRow), bindsEpoch && !isOneRow);
+        return new JobRowWrite(table, key, rows(write, isOneRow), bindsEpoch && !isOneRow);
     }
 
     private static Rows rows(Write write, boolean isOneRow) {

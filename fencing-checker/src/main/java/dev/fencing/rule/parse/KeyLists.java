@@ -10,6 +10,7 @@ import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import dev.fencing.write.Writes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,24 +29,19 @@ public final class KeyLists {
         return sql.writes().stream()
                 .anyMatch(write -> Target.tableOf(write)
                         .flatMap(declarations::fenced)
-                        .filter(table -> table.hasEpochColumn() && hasList(write, table))
+                        .filter(table -> table.hasEpochColumn()
+                                && write instanceof Write.UpdateOrDelete
+                                && hasList(write, table))
                         .isPresent());
     }
 
-    private static boolean hasList(Write write, FencedTable table) {
-        if (write instanceof Write.Update update) {
-            Set<String> assigned =
-                    update.assignments().stream().map(Assignment::column).collect(Collectors.toSet());
-            return hasList(write.at(), update.condition(), assigned, table);
-        }
-        return write instanceof Write.Delete delete && hasList(write.at(), delete.condition(), Set.of(), table);
-    }
-
     /** In {@code sku = ? AND state IN (?, ?)}, the list only restricts one row. Any column may be the key. */
-    private static boolean hasList(Tokens statement, Condition condition, Set<String> assigned, FencedTable table) {
+    private static boolean hasList(Write write, FencedTable table) {
+        Set<String> assigned =
+                Writes.assignments(write).stream().map(Assignment::column).collect(Collectors.toSet());
         List<TokenCursor> tests = new ArrayList<>();
         // Query builders put every condition in parentheses.
-        for (Deque<Tokens> pending = new ArrayDeque<>(condition.parts()); !pending.isEmpty(); ) {
+        for (Deque<Tokens> pending = new ArrayDeque<>(Condition.partsOf(write)); !pending.isEmpty(); ) {
             for (Tokens conjunct : BooleanExpression.conjuncts(pending.pop())) {
                 TokenCursor test = TokenCursor.of(conjunct);
                 if (test.size() > 2 && test.endsWithParentheses(0)) {
@@ -55,7 +51,7 @@ public final class KeyLists {
                 }
             }
         }
-        return (tests.stream().anyMatch(test -> isList(test, assigned)) || joinsArray(TokenCursor.of(statement)))
+        return (tests.stream().anyMatch(test -> isList(test, assigned)) || joinsArray(TokenCursor.of(write.at())))
                 && tests.stream().noneMatch(test -> maySelectOneRow(test, table));
     }
 
