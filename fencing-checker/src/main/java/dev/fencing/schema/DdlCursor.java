@@ -31,12 +31,7 @@ final class DdlCursor {
 
     /** Returns whether the next tokens are these keywords or symbols. */
     boolean sees(String... keywords) {
-        for (int i = 0; i < keywords.length; i++) {
-            if (!tokens.is(at + i, keywords[i])) {
-                return false;
-            }
-        }
-        return true;
+        return code.isPhrase(at, keywords);
     }
 
     boolean seesOneOf(String... keywords) {

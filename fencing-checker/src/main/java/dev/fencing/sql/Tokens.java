@@ -64,8 +64,12 @@ public final class Tokens {
 
     /** Returns whether the token at {@code index} exists and is one of the keywords or symbols. */
     public boolean isAny(int index, String... keywords) {
+        if (index < 0 || index >= size()) {
+            return false;
+        }
+        Token token = get(index);
         for (String keyword : keywords) {
-            if (is(index, keyword)) {
+            if (token.is(keyword)) {
                 return true;
             }
         }

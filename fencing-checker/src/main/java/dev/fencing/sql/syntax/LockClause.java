@@ -35,12 +35,12 @@ public record LockClause(Mode mode, List<String> of, boolean skipLocked, boolean
 
     static Optional<LockClause> of(Tokens clause) {
         TokenCursor code = TokenCursor.of(clause);
-        if (matches(code, 0, "LOCK", "IN", "SHARE", "MODE")) {
+        if (code.isPhrase(0, "LOCK", "IN", "SHARE", "MODE")) {
             return Optional.of(options(code, 4, Mode.SHARE));
         }
         for (Mode mode : Mode.values()) {
             String[] words = mode.name().split("_", -1);
-            if (code.is(0, "FOR") && matches(code, 1, words)) {
+            if (code.is(0, "FOR") && code.isPhrase(1, words)) {
                 return Optional.of(options(code, 1 + words.length, mode));
             }
         }
@@ -54,21 +54,12 @@ public record LockClause(Mode mode, List<String> of, boolean skipLocked, boolean
             of.add(code.lowerCase(i + 1));
             i += 2;
         }
-        boolean skipLocked = matches(code, i, "SKIP", "LOCKED");
+        boolean skipLocked = code.isPhrase(i, "SKIP", "LOCKED");
         if (skipLocked || (code.is(i, "WAIT") && code.isKind(i + 1, TokenKind.NUMBER))) {
             i += 2;
         } else if (code.is(i, "NOWAIT")) {
             i++;
         }
         return new LockClause(mode, of, skipLocked, i == code.size());
-    }
-
-    private static boolean matches(TokenCursor code, int from, String... words) {
-        for (int i = 0; i < words.length; i++) {
-            if (!code.is(from + i, words[i])) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -9,6 +9,7 @@ import dev.fencing.sql.Verbs;
 import dev.fencing.sql.dialect.Dialects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -91,16 +92,17 @@ public final class TokenCursor {
     }
 
     public boolean isAny(int i, String... keywords) {
-        if (!has(i)) {
-            return false;
-        }
-        Token token = list.get(i);
-        for (String keyword : keywords) {
-            if (token.is(keyword)) {
-                return true;
+        return tokens.isAny(i, keywords);
+    }
+
+    /** Whether the tokens from index {@code from} on are these keywords or symbols, in this order. */
+    public boolean isPhrase(int from, String... keywords) {
+        for (int i = 0; i < keywords.length; i++) {
+            if (!is(from + i, keywords[i])) {
+                return false;
             }
         }
-        return false;
+        return true;
     }
 
     /** Whether the token at index {@code i} is one of these verbs. */
@@ -217,12 +219,8 @@ public final class TokenCursor {
 
     /** Returns the index of the first token of the given kind outside brackets and CASE expressions, or -1. */
     public int indexOf(int from, int to, TokenKind kind) {
-        for (int i = from; i < to; i = next(i)) {
-            if (isKind(i, kind)) {
-                return i;
-            }
-        }
-        return -1;
+        int found = findFirst(from, to, i -> isKind(i, kind));
+        return found < to ? found : -1;
     }
 
     /** Returns the tokens from {@code from} up to {@code to}; none if {@code from} is past {@code to}. */
@@ -295,6 +293,11 @@ public final class TokenCursor {
             }
         }
         return names;
+    }
+
+    /** Like {@link #columnNames}, but empty if no list in parentheses begins at {@code at}. */
+    public Optional<List<String>> columnList(int at) {
+        return is(at, "(") && closing(at) > 0 ? Optional.of(columnNames(at)) : Optional.empty();
     }
 
     <T> T parseOnce(Class<T> type, boolean variant, Supplier<T> parser) {

@@ -143,13 +143,9 @@ record MergeParser(ParseContext context, TokenCursor code, int verb, int end) {
     }
 
     private Write.Branch parseInsertBranch(int action, int next) {
-        int i = action + 1;
-        Optional<List<String>> columns = Optional.empty();
-        if (code.is(i, "(") && code.closing(i) > 0) {
-            columns = Optional.of(code.columnNames(i));
-            i = code.closing(i) + 1;
-        }
-        int values = code.find(i, next, "VALUES");
+        Optional<List<String>> columns = code.columnList(action + 1);
+        // The search skips the column list, as it does all brackets.
+        int values = code.find(action + 1, next, "VALUES");
         List<Tokens> expressions =
                 code.closing(values + 1) > 0 ? code.split(values + 2, code.closing(values + 1)) : List.of();
         return new Write.Branch.Inserts(columns, expressions);

@@ -52,12 +52,8 @@ final class MultiTableInsertParser {
     }
 
     private void parseIntoClause(int into, TableNames.Found table) {
-        int at = table.end();
-        Optional<List<String>> columns = Optional.empty();
-        if (code.is(at, "(") && code.closing(at) > 0) {
-            columns = Optional.of(code.columnNames(at));
-            at = code.closing(at) + 1;
-        }
+        Optional<List<String>> columns = code.columnList(table.end());
+        int at = columns.isPresent() ? code.next(table.end()) : table.end();
         Write.Source source = code.is(at, "VALUES") && code.closing(at + 1) > 0
                 ? new Write.Source.Query(
                         code.part(query),

@@ -32,9 +32,7 @@ final class OutputIntoParser {
         if (table.isEmpty()) {
             return;
         }
-        int open = table.get().end();
-        Optional<List<String>> columns =
-                code.is(open, "(") && code.closing(open) > 0 ? Optional.of(code.columnNames(open)) : Optional.empty();
+        Optional<List<String>> columns = code.columnList(table.get().end());
         Tokens items = code.part(output + 1, into);
         context.add(new Write.Insert(
                 code.part(verb, to),

@@ -9,6 +9,7 @@ import dev.fencing.sql.script.Batch;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,7 +19,8 @@ import java.util.Optional;
 final class ShellCommandParser {
 
     /** The prefixes by which database clients mark a shell command, in lower case. */
-    private static final String[] PREFIXES = {"\\!", "!", ":!!", ".shell ", ".system ", "host ", "ho ", "system "};
+    private static final List<String> PREFIXES =
+            List.of("\\!", "!", ":!!", ".shell ", ".system ", "host ", "ho ", "system ");
 
     private ShellCommandParser() {}
 
@@ -29,12 +31,7 @@ final class ShellCommandParser {
         }
         Chars text = code.tokens().text().chars();
         int start = code.get(0).start();
-        for (String prefix : PREFIXES) {
-            if (text.regionMatches(true, start, prefix, 0, prefix.length())) {
-                return true;
-            }
-        }
-        return false;
+        return PREFIXES.stream().anyMatch(prefix -> text.regionMatches(true, start, prefix, 0, prefix.length()));
     }
 
     /** Adds the writes in each quoted argument of the command. */
