@@ -40,7 +40,7 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
             return;
         }
         List<String> literals = literals(at, setting);
-        StatementDigest sql = script.storedDigest(at);
+        StatementDigest sql = script.sql().storedDigest(at);
         int line = protocols.line(script.path(), ParsedScript.start(at));
         protocols.add(name(), new Protocols.Statement(script.path(), line, sql, literals), moves);
     }

@@ -5,7 +5,6 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.script.Statement;
 import dev.fencing.write.ParsedStatement;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * A SQL text that is being checked, with its file, the index of its migration, and a {@link Step} for each statement.
@@ -80,20 +78,8 @@ public final class ParsedScript {
         return sql.dialect();
     }
 
-    public Dialect fingerprintDialect() {
-        return sql.fingerprintDialect();
-    }
-
-    public StatementDigest storedDigest(Tokens part) {
-        return sql.storedDigest(part);
-    }
-
-    public boolean wasReadDifferently() {
-        return sql.wasReadDifferently();
-    }
-
-    public void forEachFormerExtent(Predicate<Tokens> wanted, Consumer<Tokens> action) {
-        sql.forEachFormerExtent(wanted, action);
+    public ParsedSql sql() {
+        return sql;
     }
 
     public SqlSource source() {

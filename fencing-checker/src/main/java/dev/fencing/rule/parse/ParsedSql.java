@@ -149,7 +149,7 @@ public final class ParsedSql {
     }
 
     /** Whether the dialect of the fingerprints, in which releases up to 0.12.0 read the text, may see other tokens. */
-    boolean wasReadDifferently() {
+    public boolean wasReadDifferently() {
         return !fingerprintDialect().id().equals(dialect.id())
                 || !substituted().split().ambiguous().isEmpty();
     }
@@ -159,7 +159,7 @@ public final class ParsedSql {
      *
      * @param wanted selects the statements of a long text, so that a dump is not parsed twice
      */
-    void forEachFormerExtent(Predicate<Tokens> wanted, Consumer<Tokens> action) {
+    public void forEachFormerExtent(Predicate<Tokens> wanted, Consumer<Tokens> action) {
         forEachExtent(fingerprintDialect(), wanted, action);
         if (dialect.basis() == Reading.Basis.DRIVER
                 && !substituted().split().ambiguous().isEmpty()) {

@@ -72,13 +72,14 @@ final class Digests {
     private Map<Integer, Set<Extent>> formerExtents() {
         if (formerExtents == null) {
             Map<Integer, Set<Extent>> found = new HashMap<>();
-            if (script.wasReadDifferently()) {
-                script.forEachFormerExtent(
-                        each -> !findingStarts
-                                .subSet(ParsedScript.start(each), ParsedScript.end(each))
-                                .isEmpty(),
-                        each -> found.computeIfAbsent(ParsedScript.start(each), start -> new LinkedHashSet<>())
-                                .add(Extent.of(each)));
+            if (script.sql().wasReadDifferently()) {
+                script.sql()
+                        .forEachFormerExtent(
+                                each -> !findingStarts
+                                        .subSet(ParsedScript.start(each), ParsedScript.end(each))
+                                        .isEmpty(),
+                                each -> found.computeIfAbsent(ParsedScript.start(each), start -> new LinkedHashSet<>())
+                                        .add(Extent.of(each)));
             }
             formerExtents = found;
         }
@@ -87,7 +88,7 @@ final class Digests {
 
     private Dialect dialect() {
         if (dialect == null) {
-            dialect = script.fingerprintDialect();
+            dialect = script.sql().fingerprintDialect();
         }
         return dialect;
     }

@@ -43,7 +43,7 @@ public final class FormerSplits {
         Digests digests = new Digests(script, new TreeSet<>());
         Consumer<Tokens> add = extent -> found.computeIfAbsent(ParsedScript.start(extent), start -> new ArrayList<>())
                 .add(digests.of(Extent.of(extent)).hash());
-        script.forEachFormerExtent(statement -> true, add);
+        script.sql().forEachFormerExtent(statement -> true, add);
         script.forEachStep(step -> {
             step.writes().forEach(write -> add.accept(step.statement().extentOf(write)));
             step.changes().forEach(change -> add.accept(change.at()));
