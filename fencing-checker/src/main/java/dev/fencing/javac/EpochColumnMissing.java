@@ -15,8 +15,4 @@ import dev.fencing.rule.Rule;
 public final class EpochColumnMissing extends FencingCheck {
 
     private static final long serialVersionUID = 1L;
-
-    public EpochColumnMissing() {
-        super(Rule.EpochColumnMissing);
-    }
 }

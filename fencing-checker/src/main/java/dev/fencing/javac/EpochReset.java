@@ -15,8 +15,4 @@ import dev.fencing.rule.Rule;
 public final class EpochReset extends FencingCheck {
 
     private static final long serialVersionUID = 1L;
-
-    public EpochReset() {
-        super(Rule.EpochReset);
-    }
 }

@@ -30,6 +30,11 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
 
     private final Rule rule;
 
+    /** Creates the check of the rule that has the name of its class. */
+    FencingCheck() {
+        this.rule = Rule.valueOf(getClass().getSimpleName());
+    }
+
     protected FencingCheck(Rule rule) {
         this.rule = rule;
     }

@@ -15,8 +15,4 @@ import dev.fencing.rule.Rule;
 public final class IndirectWrite extends FencingCheck {
 
     private static final long serialVersionUID = 1L;
-
-    public IndirectWrite() {
-        super(Rule.IndirectWrite);
-    }
 }

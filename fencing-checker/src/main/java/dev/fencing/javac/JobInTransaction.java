@@ -15,8 +15,4 @@ import dev.fencing.rule.Rule;
 public final class JobInTransaction extends FencingCheck {
 
     private static final long serialVersionUID = 1L;
-
-    public JobInTransaction() {
-        super(Rule.JobInTransaction);
-    }
 }

@@ -15,8 +15,4 @@ import dev.fencing.rule.Rule;
 public final class RepeatedKey extends FencingCheck {
 
     private static final long serialVersionUID = 1L;
-
-    public RepeatedKey() {
-        super(Rule.RepeatedKey);
-    }
 }

@@ -15,8 +15,4 @@ import dev.fencing.rule.Rule;
 public final class UnfencedAcknowledgement extends FencingCheck {
 
     private static final long serialVersionUID = 1L;
-
-    public UnfencedAcknowledgement() {
-        super(Rule.UnfencedAcknowledgement);
-    }
 }

@@ -15,8 +15,4 @@ import dev.fencing.rule.Rule;
 public final class UnfencedInsert extends FencingCheck {
 
     private static final long serialVersionUID = 1L;
-
-    public UnfencedInsert() {
-        super(Rule.UnfencedInsert);
-    }
 }

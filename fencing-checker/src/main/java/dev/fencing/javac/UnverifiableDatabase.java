@@ -15,8 +15,4 @@ import dev.fencing.rule.Rule;
 public final class UnverifiableDatabase extends FencingCheck {
 
     private static final long serialVersionUID = 1L;
-
-    public UnverifiableDatabase() {
-        super(Rule.UnverifiableDatabase);
-    }
 }

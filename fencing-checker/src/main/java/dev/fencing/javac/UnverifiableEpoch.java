@@ -15,8 +15,4 @@ import dev.fencing.rule.Rule;
 public final class UnverifiableEpoch extends FencingCheck {
 
     private static final long serialVersionUID = 1L;
-
-    public UnverifiableEpoch() {
-        super(Rule.UnverifiableEpoch);
-    }
 }
