@@ -23,8 +23,6 @@ import java.util.regex.Pattern;
 /** The Error Prone check of one rule. All checks share one analysis, and each reports its own findings. */
 public abstract class FencingCheck extends BugChecker implements CompilationUnitTreeMatcher {
 
-    private static final long serialVersionUID = 1L;
-
     /** A positional parameter. */
     private static final Pattern COUNTED = Pattern.compile("\\?|[$:]\\d");
 

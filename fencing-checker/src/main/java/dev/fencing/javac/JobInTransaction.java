@@ -12,7 +12,4 @@ import dev.fencing.rule.Rule;
         severity = WARNING,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/JobInTransaction.md")
-public final class JobInTransaction extends FencingCheck {
-
-    private static final long serialVersionUID = 1L;
-}
+public final class JobInTransaction extends FencingCheck {}

@@ -12,7 +12,4 @@ import dev.fencing.rule.Rule;
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnparsableSql.md")
-public final class UnparsableSql extends FencingCheck {
-
-    private static final long serialVersionUID = 1L;
-}
+public final class UnparsableSql extends FencingCheck {}

@@ -12,7 +12,4 @@ import dev.fencing.rule.Rule;
         severity = WARNING,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnreadInput.md")
-public final class UnreadInput extends FencingCheck {
-
-    private static final long serialVersionUID = 1L;
-}
+public final class UnreadInput extends FencingCheck {}
