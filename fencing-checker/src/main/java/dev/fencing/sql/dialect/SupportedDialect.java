@@ -75,7 +75,7 @@ enum SupportedDialect implements Dialect {
         return switch (this) {
             case AUTO, POSTGRESQL -> DollarQuotes.TAGGED;
             case H2 -> DollarQuotes.PLAIN;
-            default -> DollarQuotes.NONE;
+            case MYSQL, MARIADB, ORACLE, SQLSERVER, SQLITE -> DollarQuotes.NONE;
         };
     }
 
@@ -94,7 +94,7 @@ enum SupportedDialect implements Dialect {
         return switch (this) {
             case AUTO -> Brackets.EITHER;
             case SQLSERVER, SQLITE -> Brackets.NAME;
-            default -> Brackets.SUBSCRIPT;
+            case POSTGRESQL, MYSQL, MARIADB, ORACLE, H2 -> Brackets.SUBSCRIPT;
         };
     }
 
