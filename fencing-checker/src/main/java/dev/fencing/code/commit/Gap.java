@@ -38,6 +38,9 @@ public record Gap(GapKind kind, List<String> details, Optional<Position> exit, O
 
     public static final Gap TOO_NESTED = GapKind.TOO_NESTED.of();
     public static final Gap TOO_LONG = GapKind.TOO_LONG.of(Budget.LIMIT);
+    public static final Gap UNKNOWN_ENTITY = GapKind.UNKNOWN_ENTITY.of();
+    public static final Gap NOT_CLAIMED = GapKind.NOT_CLAIMED.of();
+    public static final Gap RETURNS_OTHER_EPOCH = GapKind.RETURNS_OTHER_EPOCH.of();
 
     /** Returns a clause that follows "but". */
     public String problem() {
@@ -75,25 +78,14 @@ public record Gap(GapKind kind, List<String> details, Optional<Position> exit, O
         return kind == GapKind.POSSIBLY_LOADED_BEFORE;
     }
 
+    /** Whether other code of the transaction drops a change, or is undone by it. */
+    public boolean isInterference() {
+        return kind == GapKind.OUTDATED || kind == GapKind.CLEARED;
+    }
+
     /** Returns the gap for a path on which a statement has failed. The write may follow a successful check there. */
     public Gap afterFailure() {
         return kind == GapKind.RETURNS ? new Gap(GapKind.RETURNS_AFTER_FAILURE, details, exit, check) : this;
-    }
-
-    public static Gap bypassedProxy(Member method) {
-        return GapKind.BYPASSED_PROXY.of(name(method));
-    }
-
-    public static Gap ignoredAnnotation(Member method) {
-        return GapKind.IGNORED_ANNOTATION.of(name(method));
-    }
-
-    public static Gap advised(Member advice, Member method) {
-        return GapKind.ADVISED.of(name(advice), name(method));
-    }
-
-    public static Gap unknownBoundary(String boundary) {
-        return GapKind.UNKNOWN_BOUNDARY.of(boundary);
     }
 
     public static Gap flawedCheck(Member method, String why) {
@@ -127,22 +119,6 @@ public record Gap(GapKind kind, List<String> details, Optional<Position> exit, O
                 clause.describe(),
                 isInLoop ? "loop" : "try",
                 others.isEmpty() ? "" : " Do the same at " + places + ".");
-    }
-
-    public static Gap ended(Position call) {
-        return GapKind.ENDED.of(call.describe());
-    }
-
-    public static Gap separate(String code) {
-        return GapKind.SEPARATE.of(code);
-    }
-
-    public static Gap separateCheck(String code) {
-        return GapKind.SEPARATE_CHECK.of(code);
-    }
-
-    public static Gap nested(String code) {
-        return GapKind.NESTED.of(code);
     }
 
     public static Gap commitsOn(String code, String thrown, Optional<Position> exit) {

@@ -211,4 +211,9 @@ public enum GapKind {
     public Gap of(String... details) {
         return new Gap(this, List.of(details), Optional.empty(), Optional.empty());
     }
+
+    /** Returns a gap whose only detail is the place of some code. */
+    public Gap of(Position code) {
+        return of(code.describe());
+    }
 }

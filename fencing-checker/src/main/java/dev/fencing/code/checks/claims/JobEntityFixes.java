@@ -2,7 +2,7 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.program.Interruptions;
 import dev.fencing.code.counters.SharedCounters;
 import dev.fencing.code.execution.Roles;
@@ -71,8 +71,9 @@ final class JobEntityFixes {
         } else if (gap.asksForLock()) {
             // No lock can be put on the query inside deleteById or deleteAll.
             return write.deletesWithoutEntity() ? ofUnchecked() : ofUnlocked(message, gap);
-        } else if (gap.equals(RowGaps.UNKNOWN_ENTITY) && facts.lacksTransaction(member)) {
-            return finding(message, RowGaps.noTransaction(write.at()).fix(), FixKind.OTHER);
+        } else if (gap.equals(Gap.UNKNOWN_ENTITY) && facts.lacksTransaction(member)) {
+            return finding(
+                    message, GapKind.LOCK_WITHOUT_TRANSACTION.of(write.at()).fix(), FixKind.OTHER);
         } else if (found.equals(Gap.LOCK_LOST) || (gap.asksForQuery() && !write.isLoadedByRequest())) {
             // A catch clause that locks the job again finds the entity that its try block has loaded.
             return finding(

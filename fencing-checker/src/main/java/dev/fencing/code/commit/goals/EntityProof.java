@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.goals;
 
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.claimcheck.FlawListener;
 import dev.fencing.code.commit.program.TransactionModel;
@@ -102,14 +102,14 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
                         .min(Comparator.comparing(Gap::kind).thenComparing(gap -> String.join(" ", gap.details()))))
                 .or(() -> unseen(row)
                         .flatMap(each -> mapping.isEpoch(each)
-                                ? Stream.of(RowGaps.unseen(each))
+                                ? Stream.of(GapKind.UNSEEN.of(each))
                                 : mapping.refusal(each).stream())
                         .findFirst());
         if (ofEpoch.isPresent() || !claims) {
             return ofEpoch;
         }
         return row.has(LockedRow.Flag.STATUS_USED_OTHERWISE) && row.status().isEmpty()
-                ? Optional.of(RowGaps.UNKNOWN_STATUS)
+                ? Optional.of(GapKind.UNKNOWN_STATUS.of())
                 : Optional.ofNullable(ofClaim);
     }
 
@@ -150,7 +150,7 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
                         .collect(Collectors.joining(", ", "UPDATE " + source.target() + " SET ", ""));
         Optional<Gap> hint = row.all(LockedRow.Compared.class)
                 .findFirst()
-                .map(each -> RowGaps.nullTicket(each.at()))
+                .map(each -> GapKind.NULL_TICKET.of(each.at()))
                 .or(() -> Optional.ofNullable(flaw))
                 .filter(any ->
                         source.isCurrent() && !source.hasOwnEpoch(row) && !row.has(LockedRow.Flag.IN_CLAIM_METHOD));

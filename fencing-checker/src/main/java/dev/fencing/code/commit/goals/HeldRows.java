@@ -3,8 +3,8 @@ package dev.fencing.code.commit.goals;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.claimcheck.CallStack;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
@@ -128,7 +128,7 @@ public final class HeldRows {
                                         && model.mayBegin(each)
                                         && model.has(each, Effect.BYPASSES_ENTITIES))
                                 .flatMap(each -> run.apply(each).gapAt(site).stream())
-                                .filter(RowGaps::isInterference)
+                                .filter(Gap::isInterference)
                                 .findFirst())
                         .filter(any -> Objects.requireNonNull(
                                                 changes.apply(member).get(site))
@@ -142,13 +142,18 @@ public final class HeldRows {
                                         .flatMap(each -> each.statementsAt(site))
                                         .distinct()
                                         .toList(),
-                                gap.map(each -> each.equals(Gap.NO_CHECK)
-                                        ? RowGaps.unlocked(model.jobLoads().firstIn(member))
-                                        : each)));
+                                gap.map(each -> each.equals(Gap.NO_CHECK) ? unlocked(member) : each)));
             }
             entities.put(member, all);
         }
         return Objects.requireNonNull(entities.get(member));
+    }
+
+    private Gap unlocked(Member member) {
+        return model.jobLoads()
+                .firstIn(member)
+                .map(GapKind.LOADED_WITHOUT_LOCK::of)
+                .orElse(GapKind.UNLOCKED.of());
     }
 
     private RowLock prove(Member member, Set<Span> calls, boolean needsRow) {

@@ -3,7 +3,7 @@ package dev.fencing.code.commit.goals;
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
 import dev.fencing.code.commit.claimcheck.GapListener;
 import dev.fencing.code.commit.claimcheck.PairingListener;
@@ -68,11 +68,11 @@ abstract class RowProof implements SiteGoal, RowListener, GapListener, PairingLi
         if (limit != null || gaps.containsKey(site)) {
             return Optional.ofNullable(limit != null ? limit : gaps.get(site));
         } else if (!Collections.disjoint(keyFields, assigned)) {
-            return Optional.of(RowGaps.CHANGING_KEY);
+            return Optional.of(GapKind.CHANGING_KEY.of());
         }
         return met.contains(site) && visited.keySet().stream().allMatch(this::isCovered)
                 ? Optional.empty()
-                : Optional.of(RowGaps.UNKNOWN_ENTITY);
+                : Optional.of(Gap.UNKNOWN_ENTITY);
     }
 
     /** The run does not enter the methods of a local class, say, which may call the code too. */

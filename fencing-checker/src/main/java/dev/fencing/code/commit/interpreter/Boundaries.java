@@ -2,6 +2,7 @@ package dev.fencing.code.commit.interpreter;
 
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.spring.ProxyAdvice;
@@ -71,7 +72,7 @@ record Boundaries(Interpreter run) {
         if (proxied.mayBypass()) {
             results.addAll(code.run(
                     advice.transaction().isPresent()
-                            ? frame.with(frame.scope().doubting(Gap.bypassedProxy(method)))
+                            ? frame.with(frame.scope().doubting(GapKind.BYPASSED_PROXY.of(Gap.name(method))))
                             : frame,
                     self,
                     state));
@@ -226,7 +227,7 @@ record Boundaries(Interpreter run) {
         }
         ConnectionId connection = joins ? scope.thread() : ConnectionId.ofTransaction(run.stack.place(frame, at));
         if (!propagation.ensuresTransaction()) {
-            Frame inner = frame.with(scope.on(connection, connection).doubting(Gap.unknownBoundary(name)));
+            Frame inner = frame.with(scope.on(connection, connection).doubting(GapKind.UNKNOWN_BOUNDARY.of(name)));
             return code.run(inner, Tracked.on(ConnectionId.UNKNOWN), entry);
         }
         // A savepoint is proved like a transaction of its own, but a rollback to it does not undo the changes to
@@ -256,7 +257,7 @@ record Boundaries(Interpreter run) {
                                     .filter(each -> !each.held().isEmpty()
                                             && each.writes().isEmpty())
                                     .isPresent()) {
-                        run.hooks.flaws.flaw(Gap.separateCheck(name));
+                        run.hooks.flaws.flaw(GapKind.SEPARATE_CHECK.of(name));
                     }
                     return thrown.filter(rollsBack).isPresent()
                             ? keepsLocks.apply(state).orElse(state).rolledBack(connection)
@@ -265,7 +266,7 @@ record Boundaries(Interpreter run) {
                                     connection,
                                     () -> thrown.map(each -> Gap.commitsOn(name, each.type(), state.position()))
                                             .orElseGet(() -> isSeparate
-                                                    ? Gap.separate(name)
+                                                    ? GapKind.SEPARATE.of(name)
                                                     : Gap.returns(name, state.position())));
                 });
     }
@@ -294,7 +295,8 @@ record Boundaries(Interpreter run) {
             if (thrown.isPresent() && rollsBack) {
                 return run.ends.mayCommit(state.rolledBack(connection), outer);
             }
-            Supplier<Gap> why = () -> thrown.isPresent() ? Gap.nested(name) : Gap.returns(name, state.position());
+            Supplier<Gap> why =
+                    () -> thrown.isPresent() ? GapKind.NESTED.of(name) : Gap.returns(name, state.position());
             return run.ends.mayCommit(run.ends.commit(state, connection, why), outer);
         });
     }

@@ -3,6 +3,7 @@ package dev.fencing.code.commit.program;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.library.PlainCalls;
@@ -41,7 +42,7 @@ public record Interruptions(TransactionModel model) {
                     .orElse(gap);
         }
         return gap.equals(Gap.NO_TRANSACTION)
-                ? manualEnd(member).map(Gap::ended).orElse(gap)
+                ? manualEnd(member).map(GapKind.ENDED::of).orElse(gap)
                 : gap;
     }
 

@@ -2,7 +2,6 @@ package dev.fencing.code.commit.rows;
 
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.state.Invocation;
@@ -69,7 +68,7 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                     Tracked rest = value.without(new FromRow(row));
                     return claimed(row, state)
                             .map(each -> rest.without(new WithEpoch(each.epoch())))
-                            .orElseGet(() -> rest.tainted(Set.of(new Faulty(RowGaps.NOT_CLAIMED))));
+                            .orElseGet(() -> rest.tainted(Set.of(new Faulty(Gap.NOT_CLAIMED))));
                 })
                 .unmarked(mark -> mark instanceof Mark.Claimed claimed && claimed.row() == row);
     }
@@ -113,7 +112,7 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                 .findFirst()
                 .<Tracked.Label>map(
                         each -> new WithEpoch(epochIn(call.arguments().get(each.getKey()))))
-                .orElse(new Faulty(RowGaps.OTHER_EPOCH));
+                .orElse(new Faulty(Gap.RETURNS_OTHER_EPOCH));
         // With an epoch beside it, a key is a job that somebody may work on.
         Tracked claim = object;
         for (Tracked.Label each : object.taints()) {
@@ -141,7 +140,7 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
         results.stream()
                 .flatMap(each -> fault(method, type, each).stream())
                 .findFirst()
-                .or(() -> isTraced || isAssumed(method) ? Optional.empty() : Optional.of(RowGaps.OTHER_EPOCH))
+                .or(() -> isTraced || isAssumed(method) ? Optional.empty() : Optional.of(Gap.RETURNS_OTHER_EPOCH))
                 .ifPresent(listener::failClaim);
         return results.stream()
                 .map(each ->
@@ -166,22 +165,22 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                 .toList();
         if (!run.model.types().holdsClaims(type)) {
             if (stored.isEmpty()) {
-                return Optional.of(RowGaps.NOT_CLAIMED);
+                return Optional.of(Gap.NOT_CLAIMED);
             }
             return value.constant().isBoolean() || stored.contains(epochIn(value))
                     ? Optional.empty()
-                    : Optional.of(RowGaps.OTHER_EPOCH);
+                    : Optional.of(Gap.RETURNS_OTHER_EPOCH);
         } else if (value.has(Tracked.Taint.CANDIDATE)
-                || value.has(new Faulty(RowGaps.NOT_CLAIMED))
+                || value.has(new Faulty(Gap.NOT_CLAIMED))
                 || rows.stream().anyMatch(row -> claimed(row, state).isEmpty())) {
-            return Optional.of(RowGaps.NOT_CLAIMED);
+            return Optional.of(Gap.NOT_CLAIMED);
         }
         // A parked job may be reported by its key. That nobody works on it is the user's word.
         boolean hasOtherKey = value.taints().stream()
                 .anyMatch(each ->
                         each instanceof BareKey key && claimed(key.row(), state).isEmpty());
         if (hasOtherKey && !isAssumed(method)) {
-            return Optional.of(RowGaps.NOT_CLAIMED);
+            return Optional.of(Gap.NOT_CLAIMED);
         }
         boolean isOfRow = !rows.isEmpty() || value.taints().stream().anyMatch(BareKey.class::isInstance);
         boolean hasEpoch = !epochs.isEmpty()
@@ -189,8 +188,8 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                         ? value.claims().isEmpty() || value.claims().stream().allMatch(ClaimId::many)
                         : run.model.sql().mayLeadToJob(type));
         boolean isOther = !stored.containsAll(epochs)
-                || ((!hasEpoch || value.has(new Faulty(RowGaps.OTHER_EPOCH))) && !isAssumed(method));
-        return isOther ? Optional.of(RowGaps.OTHER_EPOCH) : Optional.empty();
+                || ((!hasEpoch || value.has(new Faulty(Gap.RETURNS_OTHER_EPOCH))) && !isAssumed(method));
+        return isOther ? Optional.of(Gap.RETURNS_OTHER_EPOCH) : Optional.empty();
     }
 
     private boolean isAssumed(Member method) {

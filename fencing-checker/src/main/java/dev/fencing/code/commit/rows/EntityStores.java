@@ -2,7 +2,6 @@ package dev.fencing.code.commit.rows;
 
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Constant;
@@ -87,7 +86,7 @@ public record EntityStores(RowTracker run, EntityListener listener) {
         boolean isOfJob = !sites.isEmpty()
                 && run.model.sql().jobTableOf(field.in().type().qualifiedName()).isPresent();
         if (isOfJob && !isNew(frame, change, target) && !(target.object() instanceof RowValue.Others)) {
-            fail(sites, RowGaps.UNKNOWN_ENTITY);
+            fail(sites, Gap.UNKNOWN_ENTITY);
         }
     }
 
@@ -136,7 +135,7 @@ public record EntityStores(RowTracker run, EntityListener listener) {
             boolean hasFailed = before.on(frame.scope().context())
                     .filter(Transaction::failed)
                     .isPresent();
-            fail(sites, hasFailed ? Gap.LOCK_LOST : frame.scope().doubt().orElse(RowGaps.UNKNOWN_ENTITY));
+            fail(sites, hasFailed ? Gap.LOCK_LOST : frame.scope().doubt().orElse(Gap.UNKNOWN_ENTITY));
             return before;
         }
         known.all(LockedRow.ReadOnly.class).forEach(each -> fail(sites, each.why()));

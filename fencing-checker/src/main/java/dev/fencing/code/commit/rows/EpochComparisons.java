@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.rows;
 
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.LockedRow;
@@ -70,8 +70,8 @@ public final class EpochComparisons {
         Optional<Gap> flaw = state.row(row)
                 .map(LockedRow::stale)
                 .orElse(Optional.of(Gap.LOCK_LOST))
-                .or(() -> isByValue ? Optional.empty() : Optional.of(RowGaps.otherEquality(at)))
-                .or(() -> claims.isEmpty() ? Optional.of(RowGaps.unknownEpoch(at)) : Optional.empty());
+                .or(() -> isByValue ? Optional.empty() : Optional.of(GapKind.OTHER_EQUALITY.of(at)))
+                .or(() -> claims.isEmpty() ? Optional.of(GapKind.UNKNOWN_EPOCH.of(at)) : Optional.empty());
         if (flaw.isPresent()) {
             run.hooks.flaws().flaw(flaw.get());
             return Optional.empty();

@@ -2,8 +2,8 @@ package dev.fencing.code.commit.rows;
 
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.claimcheck.Sent;
 import dev.fencing.code.commit.program.ImplicitLoads;
 import dev.fencing.code.commit.state.ConnectionId;
@@ -175,7 +175,10 @@ public final class LoadedJobs {
                                         lock.span(),
                                         "this job is not in the persistence context yet, although the code at "
                                                 + load.describe() + " may have loaded it"))
-                .map(load -> RowGaps.loadedBefore(load, byThisTransaction.test(Mark.Loaded.How.ITSELF)));
+                // A load that only shares a web request with the lock, or is not certain, is merely a possible one.
+                .map(load -> byThisTransaction.test(Mark.Loaded.How.ITSELF)
+                        ? GapKind.LOADED_BEFORE.of(load)
+                        : GapKind.POSSIBLY_LOADED_BEFORE.of(load));
     }
 
     /** Returns the state after a statement has changed rows of a claim table, which refreshes no object. */
@@ -188,7 +191,7 @@ public final class LoadedJobs {
         for (int row : before.rows()) {
             if (run.model.sql().tableOf(run.rows.source(row).table()).equals(table)) {
                 state = run.rows.source(row).isManaged() || run.rows.source(row).isCurrent()
-                        ? state.withRow(row, each -> each.spoiled(RowGaps.outdated(call.position())))
+                        ? state.withRow(row, each -> each.spoiled(GapKind.OUTDATED.of(call.position())))
                         : state;
             }
         }
@@ -251,7 +254,7 @@ public final class LoadedJobs {
         if (isOfOtherEntity || (!clears && !EntityLocking.reloads(call.name()))) {
             return state;
         }
-        Gap gap = RowGaps.cleared(call.position());
+        Gap gap = GapKind.CLEARED.of(call.position());
         for (Transaction transaction : state.on(context).stream().toList()) {
             if (state.marks().contains(unflushed)) {
                 transaction.writes().forEach(each -> run.hooks.gaps().fail(each.site(), gap));

@@ -3,8 +3,8 @@ package dev.fencing.code.commit.rows;
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.claimcheck.Sent;
 import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.state.Frame;
@@ -77,7 +77,7 @@ public record RowChanges(RowTracker run) {
                 .map(each -> each.inRow(frame, sites, row, attribute, target, value, before))
                 .orElse(before);
         Optional<Gap> refusal =
-                mapping.entity().isEmpty() ? Optional.of(RowGaps.handedOver(at)) : mapping.refusal(attribute);
+                mapping.entity().isEmpty() ? Optional.of(GapKind.HANDED_OVER.of(at)) : mapping.refusal(attribute);
         if (refusal.isPresent()) {
             return List.of(state.withRow(row, each -> each.spoiled(refusal.get())));
         } else if (mapping.isEpoch(attribute)) {
@@ -123,7 +123,9 @@ public record RowChanges(RowTracker run) {
                 attribute,
                 LockedRow.ANY_VALUE,
                 changedValue(row, attribute),
-                state.withRow(row, each -> each.with(new LockedRow.WrongEpoch(RowGaps.notRaised(attribute, at)))));
+                state.withRow(
+                        row,
+                        each -> each.with(new LockedRow.WrongEpoch(GapKind.NOT_RAISED.of(attribute, at.describe())))));
     }
 
     private State ticket(
@@ -146,7 +148,9 @@ public record RowChanges(RowTracker run) {
                                 .or(() -> Optional.of(Identity.at(run.stack.place(frame, change.span()))))),
                 why.isPresent()
                         ? state.withRow(
-                                row, each -> each.with(new LockedRow.WrongEpoch(RowGaps.oldTicket(at, why.get()))))
+                                row,
+                                each -> each.with(
+                                        new LockedRow.WrongEpoch(GapKind.OLD_TICKET.of(at.describe(), why.get()))))
                         : state);
     }
 
@@ -262,7 +266,7 @@ public record RowChanges(RowTracker run) {
         State state = run.tests.usedOtherwise(call.operands(), before);
         for (Tracked each : changed) {
             if (RowValue.isEntity(each) && each.object() instanceof RowValue.OfRow own && !isAssumedUnchanged(call)) {
-                state = state.withRow(own.row(), row -> row.spoiled(RowGaps.handedOver(call.position())));
+                state = state.withRow(own.row(), row -> row.spoiled(GapKind.HANDED_OVER.of(call.position())));
             }
         }
         return state;

@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.rows;
 
 import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.RowGaps;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.mapping.Attribute;
@@ -120,13 +120,13 @@ public record RowMapping(
     /** Returns why no statement can stand for a change of an attribute. */
     public Optional<Gap> refusal(String attribute) {
         if (inKey(attribute) >= 0 || columns.keySet().stream().anyMatch(each -> each.startsWith(attribute + "."))) {
-            return Optional.of(RowGaps.embeddedOrKey(attribute));
+            return Optional.of(GapKind.EMBEDDED_OR_KEY.of(attribute));
         }
         return mapped(attribute)
                 .filter(each -> columns.containsKey(attribute)
                         && (!each.isPersistent()
                                 || each.annotations().stream().anyMatch(RowMapping::overridesAssignment)))
-                .map(any -> RowGaps.notUpdatable(attribute));
+                .map(any -> GapKind.NOT_UPDATABLE.of(attribute));
     }
 
     /** Whether JPA may store another value than the one that was assigned, or none. */

@@ -2,8 +2,8 @@ package dev.fencing.code.commit.rows;
 
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.claimcheck.Sent;
 import dev.fencing.code.commit.program.ClaimTypes;
 import dev.fencing.code.commit.state.Constant;
@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  */
 public final class RowQueries {
     private final RowTracker run;
-    private Gap doubt = RowGaps.UNKNOWN_ENTITY;
+    private Gap doubt = Gap.UNKNOWN_ENTITY;
 
     RowQueries(RowTracker run) {
         this.run = run;
@@ -102,9 +102,12 @@ public final class RowQueries {
         Optional<Transaction> transaction = state.on(statement.connection());
         if (read.flaw().isPresent()) {
             return Optional.of(
-                    read.hasLock() ? RowGaps.flawedLock(at, read.flaw().get()) : RowGaps.unlocked(Optional.of(at)));
+                    read.hasLock()
+                            ? GapKind.FLAWED_LOCK.of(at.describe(), read.flaw().get())
+                            : GapKind.LOADED_WITHOUT_LOCK.of(at));
         } else if (transaction.isEmpty()) {
-            return Optional.of(statement.call().frame().scope().doubt().orElse(RowGaps.noTransaction(at)));
+            return Optional.of(
+                    statement.call().frame().scope().doubt().orElse(GapKind.LOCK_WITHOUT_TRANSACTION.of(at)));
         }
         // A mapper's cache outlives the lock.
         return statement.texts().get(0).isMapperQuery() && transaction.get().failed()
@@ -121,9 +124,9 @@ public final class RowQueries {
             return result;
         }
         doubt = isCheck
-                ? RowGaps.UNKNOWN_ENTITY
+                ? Gap.UNKNOWN_ENTITY
                 : read.flatMap(each -> flaw(statement, each, result.state()))
-                        .orElse(RowGaps.unlocked(Optional.of(call.position())));
+                        .orElse(GapKind.LOADED_WITHOUT_LOCK.of(call.position()));
         return run.loaded
                 .add(
                         call.frame(),
@@ -238,7 +241,7 @@ public final class RowQueries {
         Invocation call = statement.call();
         LockedRow known =
                 source.isManaged() && new LateLocks(run.model.graph()).mayLoadReadOnly(call.body(), call.call())
-                        ? first.with(new LockedRow.ReadOnly(RowGaps.readOnly(call.position())))
+                        ? first.with(new LockedRow.ReadOnly(GapKind.READ_ONLY.of(call.position())))
                         : first;
         int row = number(statement, source);
         Optional<Gap> stale = !source.isManaged()
@@ -255,14 +258,14 @@ public final class RowQueries {
                 key,
                 stale.map(known::spoiled).orElse(known),
                 result.state());
-        doubt = RowGaps.UNKNOWN_ENTITY;
+        doubt = Gap.UNKNOWN_ENTITY;
         return (source.isManaged() ? run.loaded.locked(call, state) : state)
                 .giving(source.isManaged() || source.isCurrent() ? valueOf(row, result.value()) : result.value());
     }
 
     private Optional<Gap> extendedContext(Invocation query) {
         return run.model.jobLoads().implicit().isInExtendedContext(query.frame().member(), query.call())
-                ? Optional.of(RowGaps.extendedContext(query.position()))
+                ? Optional.of(GapKind.EXTENDED_CONTEXT.of(query.position()))
                 : Optional.empty();
     }
 

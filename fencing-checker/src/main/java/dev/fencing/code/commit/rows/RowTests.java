@@ -1,7 +1,7 @@
 package dev.fencing.code.commit.rows;
 
+import dev.fencing.code.commit.GapKind;
 import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.RowGaps;
 import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.state.Frame;
 import dev.fencing.code.commit.state.Invocation;
@@ -163,7 +163,7 @@ public record RowTests(RowTracker run) {
             // An enum never equals a string, so no job would finish.
             return Optional.of(List.of(state.withRow(
                             column.row(),
-                            each -> each.spoiled(RowGaps.otherEquality(new Position(frame.member(), test.span()))))
+                            each -> each.spoiled(GapKind.OTHER_EQUALITY.of(new Position(frame.member(), test.span()))))
                     .giving(Tracked.UNKNOWN)));
         }
         return isByValue ? isAmong(values.get(own), List.of(other.constant()), state) : Optional.empty();

@@ -86,8 +86,10 @@ final class ProxyReader {
         boolean isJdbiTransaction = isJdbiTransaction();
         boolean isAsynchronous = leavesThread() || advice.stream().anyMatch(Aspects.Advice::detaches);
         boolean isInterceptedOutside = isInterceptedInside || mayBeInterceptedByLibrary();
-        Optional<Gap> doubt =
-                boundary.doubt().or(() -> advice.stream().findFirst().map(each -> Gap.advised(each.in(), method)));
+        Optional<Gap> doubt = boundary.doubt()
+                .or(() -> advice.stream()
+                        .findFirst()
+                        .map(each -> GapKind.ADVISED.of(Gap.name(each.in()), Gap.name(method))));
         return new ProxyAdvice(
                 boundary.rules(), isJdbiTransaction, isAsynchronous, isInterceptedOutside, isInterceptedInside, doubt);
     }
@@ -116,7 +118,7 @@ final class ProxyReader {
             // If Spring ignores the nearest annotation, it may use any of the others.
             Propagation left =
                     declared.size() == 1 ? rules.get().propagation().withoutOwnTransaction() : Propagation.UNKNOWN;
-            return new Boundary(unreliable(left), Optional.of(Gap.ignoredAnnotation(method)));
+            return new Boundary(unreliable(left), Optional.of(GapKind.IGNORED_ANNOTATION.of(Gap.name(method))));
         }
         return new Boundary(rules, Optional.empty());
     }
