@@ -6,11 +6,8 @@ import dev.fencing.code.commit.RowStatement;
 import dev.fencing.code.commit.claimcheck.CallStack;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
 import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.interpreter.ClaimResultListener;
 import dev.fencing.code.commit.interpreter.Goal;
 import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.interpreter.SkippedCallListener;
-import dev.fencing.code.commit.interpreter.StatementListener;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.KeyFields;
 import dev.fencing.code.commit.program.TransactionModel;
@@ -55,14 +52,7 @@ import java.util.stream.Stream;
  * <p>The rules follow an epoch only from those two origins. So a comparison counts only if it has one of them on every
  * path, and if the search has finished.
  */
-final class ComparisonSearch
-        implements Goal,
-                RowListener,
-                ComparisonJudge,
-                ComparisonListener,
-                StatementListener,
-                ClaimResultListener,
-                SkippedCallListener {
+final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, ComparisonListener {
 
     private record Condition(Position lock, Set<String> tests) {}
 

@@ -9,7 +9,6 @@ import dev.fencing.code.commit.claimcheck.MissListener;
 import dev.fencing.code.commit.claimcheck.Sent;
 import dev.fencing.code.commit.interpreter.Goal;
 import dev.fencing.code.commit.interpreter.SiteExecution;
-import dev.fencing.code.commit.interpreter.StatementListener;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
@@ -48,7 +47,7 @@ import java.util.stream.Stream;
  * <p>The successor enqueues that job too, so it runs twice. An unknown test of the result takes both branches. A check
  * whose result itself is unknown is left to the rules on results.
  */
-final class MissedChecks implements Goal, MissListener, StatementListener, GapListener {
+final class MissedChecks implements Goal, MissListener, GapListener {
 
     private static final String BEFORE_CHECK = "before";
     private static final String BESIDE_MISS = "beside";

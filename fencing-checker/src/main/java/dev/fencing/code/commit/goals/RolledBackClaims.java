@@ -4,10 +4,7 @@ import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.interpreter.CallListener;
-import dev.fencing.code.commit.interpreter.ClaimResultListener;
 import dev.fencing.code.commit.interpreter.Goal;
-import dev.fencing.code.commit.interpreter.StatementListener;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.rows.ComparisonListener;
@@ -50,7 +47,7 @@ import java.util.stream.Stream;
  * open, and the mark passes to all that is computed from it. A check with such a value is reported on each path that
  * has rolled back. So is handing it to another thread, which goes on whether or not the transaction commits.
  */
-final class RolledBackClaims implements Goal, CallListener, ClaimResultListener, StatementListener, ComparisonListener {
+final class RolledBackClaims implements Goal, ComparisonListener {
 
     final List<WorkerFaults.Fault> faults = new ArrayList<>();
 

@@ -9,7 +9,6 @@ import dev.fencing.code.commit.claimcheck.GapListener;
 import dev.fencing.code.commit.claimcheck.PairingListener;
 import dev.fencing.code.commit.interpreter.SiteExecution;
 import dev.fencing.code.commit.interpreter.SiteGoal;
-import dev.fencing.code.commit.interpreter.SkippedCallListener;
 import dev.fencing.code.commit.program.Effect;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.state.ClaimId;
@@ -51,7 +50,7 @@ import java.util.stream.IntStream;
  * it before all of those have been checked. Outside a known transaction it fails at once, because it may commit by
  * itself.
  */
-final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingListener, SkippedCallListener {
+final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingListener {
 
     final Set<Site> met = new HashSet<>();
     final Map<Site, Gap> faults = new HashMap<>();

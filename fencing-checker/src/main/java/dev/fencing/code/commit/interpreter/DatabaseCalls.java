@@ -298,6 +298,6 @@ record DatabaseCalls(Interpreter run) {
     private List<State.Result> answered(Sent statement, Set<ClaimId> checked, State.Result result) {
         return run.tracker
                 .queries()
-                .answered(statement, !checked.isEmpty(), run.hooks.statements.answered(statement, checked, result));
+                .answered(statement, !checked.isEmpty(), run.goal.answered(statement, checked, result));
     }
 }

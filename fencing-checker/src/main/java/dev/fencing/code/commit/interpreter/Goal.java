@@ -1,6 +1,9 @@
 package dev.fencing.code.commit.interpreter;
 
 import dev.fencing.code.assumptions.Doubt;
+import dev.fencing.code.commit.claimcheck.Sent;
+import dev.fencing.code.commit.state.ClaimId;
+import dev.fencing.code.commit.state.Invocation;
 import dev.fencing.code.commit.state.State;
 import dev.fencing.code.resolve.Member;
 import java.util.Optional;
@@ -8,7 +11,7 @@ import java.util.Set;
 
 /**
  * A question that the {@link Interpreter} answers in one run. It says which callees matter to it. To learn what happens
- * on each path, it also implements those of the {@link Hooks} that it needs.
+ * on each path, it overrides the methods below, and implements those of the {@link Hooks} that it needs.
  */
 public interface Goal {
 
@@ -23,5 +26,24 @@ public interface Goal {
     /** Returns the set that collects what the user's assumptions grant to its run. By default, they grant nothing. */
     default Optional<Set<Doubt>> assumed() {
         return Optional.empty();
+    }
+
+    /** Learns of each call, after its operands have been evaluated. */
+    default void calling(Invocation call, State state) {}
+
+    /** Learns of each call whose code is not followed. */
+    default void handedOver(Invocation call) {}
+
+    /** Sees each result of a claim method, and returns the result with which the path goes on. */
+    default State.Result claimed(State.Result result) {
+        return result;
+    }
+
+    /**
+     * Sees each statement after the database has answered it, and returns its result. {@code checked} holds the claims
+     * whose check has just succeeded.
+     */
+    default State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+        return result;
     }
 }

@@ -57,7 +57,7 @@ record Handles(Interpreter run) {
 
     /** Code that is not followed may commit on a connection that it is given. */
     State handOver(Invocation call, State before) {
-        run.hooks.skippedCalls.handedOver(call);
+        run.goal.handedOver(call);
         State state = run.tracker.changes().handedOver(call, before);
         boolean isGiven = call.positions()
                 .anyMatch(i -> !List.of(ConnectionId.NONE, call.receiver().connection())

@@ -23,10 +23,6 @@ final class Hooks {
 
     final SiteGoal sites;
     final OperandGoal operands;
-    final CallListener calls;
-    final StatementListener statements;
-    final ClaimResultListener claims;
-    final SkippedCallListener skippedCalls;
     final PairingListener pairings;
     final GapListener gaps;
     final FlawListener flaws;
@@ -37,10 +33,6 @@ final class Hooks {
     Hooks(Goal goal, ComparisonJudge listed) {
         sites = goal instanceof SiteGoal own ? own : new NoSites();
         operands = goal instanceof OperandGoal own ? own : (call, keys) -> {};
-        calls = goal instanceof CallListener own ? own : (call, state) -> {};
-        statements = goal instanceof StatementListener own ? own : (statement, checked, result) -> result;
-        claims = goal instanceof ClaimResultListener own ? own : result -> result;
-        skippedCalls = goal instanceof SkippedCallListener own ? own : call -> {};
         pairings = goal instanceof PairingListener own ? own : pairing -> {};
         gaps = goal instanceof GapListener own ? own : (site, fault) -> {};
         flaws = goal instanceof FlawListener own ? own : fault -> {};

@@ -132,7 +132,7 @@ record SourceCalls(Interpreter run) {
                 receiver,
                 arguments,
                 run.hooks.sites.sitesAt(frame.root(call), frame.body(), Optional.of(call)));
-        run.hooks.calls.calling(invocation, entry);
+        run.goal.calling(invocation, entry);
         if (frame.call().root().isEmpty()) {
             run.hooks.operands.called(invocation, run.keys);
         }
@@ -389,7 +389,7 @@ record SourceCalls(Interpreter run) {
                                             given.isContainer() || given.name().endsWith("[]")));
                         }
                     }
-                    return run.hooks.claims.claimed(state.giving(each.value()));
+                    return run.goal.claimed(state.giving(each.value()));
                 })
                 .toList();
     }
