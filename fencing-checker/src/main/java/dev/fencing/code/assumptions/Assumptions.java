@@ -95,12 +95,7 @@ public final class Assumptions {
         }
     }
 
-    /** Whether the running proof may go on. */
-    public boolean grant(Premise premise, Member member, Span at, String fact) {
-        return grant(Set.of(new Doubt(premise, member, at, fact)));
-    }
-
-    /** The same for several doubts, which must all be covered. An empty set means that no assumption can help. */
+    /** Whether the running proof may go on, because all doubts are covered. If there are none, no assumption helps. */
     public boolean grant(Set<Doubt> doubts) {
         if (ofProof == null || !use(doubts)) {
             return false;

@@ -1,6 +1,7 @@
 package dev.fencing.code.commit.claimcheck;
 
 import dev.fencing.code.assumptions.Premise;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.program.UntracedEpoch;
 import dev.fencing.code.commit.state.ClaimId;
@@ -121,12 +122,10 @@ public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
                 && !transaction.failed()
                 && write.unchecked().stream().noneMatch(each -> each.equals(ClaimId.CANDIDATES) || each.many())
                 && mayBeOne(ClaimId.union(held, write.unchecked()))
-                && model.assumptions()
-                        .grant(
-                                Premise.SAME_JOB,
-                                write.site().member(),
-                                write.site().at(),
-                                "the written values belong to the job whose claim is checked, and to no earlier one");
+                && model.assumes(
+                        Premise.SAME_JOB,
+                        new Position(write.site().member(), write.site().at()),
+                        "the written values belong to the job whose claim is checked, and to no earlier one");
     }
 
     private boolean mayBeOne(Set<ClaimId> claims) {

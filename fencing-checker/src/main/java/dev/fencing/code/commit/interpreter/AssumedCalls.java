@@ -32,13 +32,10 @@ record AssumedCalls(Interpreter run) {
                 && ProxyTracer.of(run.model.graph())
                         .withoutProxy(caller, call.body().receiver(call.call()))
                         .isEmpty()
-                && run.model
-                        .assumptions()
-                        .grant(
-                                Premise.SAME_TRANSACTION,
-                                caller,
-                                call.span(),
-                                "Spring has injected the called object, and that it is neither made with new nor passed on as this");
+                && run.model.assumes(
+                        Premise.SAME_TRANSACTION,
+                        call.position(),
+                        "Spring has injected the called object, and that it is neither made with new nor passed on as this");
     }
 
     boolean areListenersInPlace(Invocation event, State state) {
@@ -54,13 +51,10 @@ record AssumedCalls(Interpreter run) {
         return !writers.isEmpty()
                 && !framework.isRerouted()
                 && framework.inPlace(event.body(), event.call()).containsAll(writers)
-                && run.model
-                        .assumptions()
-                        .grant(
-                                Premise.SAME_TRANSACTION,
-                                event.frame().member(),
-                                event.span(),
-                                "the event's listeners run on this thread before the commit, and that their exceptions reach the publisher");
+                && run.model.assumes(
+                        Premise.SAME_TRANSACTION,
+                        event.position(),
+                        "the event's listeners run on this thread before the commit, and that their exceptions reach the publisher");
     }
 
     /** Listeners run in any order, and a condition may skip each of them. */

@@ -55,8 +55,7 @@ record Boundaries(Interpreter run) {
     /** Calls a method. If the call may or may not pass its bean's proxy, both ways are followed. */
     List<State.Result> enter(
             Frame frame, Member method, Span at, Passage proxied, Tracked self, State state, Code body) {
-        Code code = (inner, object, start) ->
-                body.run(inner, object, run.tracker.loaded().advised(inner, method, start));
+        Code code = (inner, object, start) -> body.run(inner, object, run.tracker.loaded.advised(inner, method, start));
         ProxyAdvice advice = run.model.spring().advice(method);
         if (advice.isJdbiTransaction()) {
             return ofLibrary(
@@ -195,13 +194,10 @@ record Boundaries(Interpreter run) {
     }
 
     private boolean isManagerAssumed(Position at) {
-        return run.model
-                .assumptions()
-                .grant(
-                        Premise.SAME_TRANSACTION,
-                        at.member(),
-                        at.span(),
-                        "this is a writable transaction on the DataSource that the statements use");
+        return run.model.assumes(
+                Premise.SAME_TRANSACTION,
+                at,
+                "this is a writable transaction on the DataSource that the statements use");
     }
 
     /** The caller of the first method may have a transaction, which changes nothing. */
@@ -247,7 +243,7 @@ record Boundaries(Interpreter run) {
                 Transaction.begin(false).check(keepsLocks.apply(entry).isPresent() ? outer : Set.of());
         return around(
                 inner, entry.with(connection, Optional.of(begun)), Tracked.on(connection), code, (open, thrown) -> {
-                    State state = run.tracker.loaded().ending(connection, open);
+                    State state = run.tracker.loaded.ending(connection, open);
                     if (followsCommit) {
                         run.ends.mayCommit(state, Gap.AFTER_COMMIT);
                     }

@@ -68,7 +68,7 @@ record CalleeSelection(Interpreter run) {
             return true;
         }
         // It may test or change a locked row.
-        if (invocation.operands().stream().anyMatch(run.tracker.rows()::matters) && !isGetter(invocation, target)) {
+        if (invocation.operands().stream().anyMatch(run.tracker.rows::matters) && !isGetter(invocation, target)) {
             return true;
         }
         if (!run.followsDatabase) {
@@ -95,7 +95,7 @@ record CalleeSelection(Interpreter run) {
     private boolean needsAssignments(Invocation invocation, State state) {
         Stream<Site> sites = Stream.concat(invocation.sites().stream(), invocation.frame().call().sites().stream());
         return run.tracker
-                .stores()
+                .stores
                 .filter(stores -> state.isInTransaction() || !sites.allMatch(stores.listener()::hasFailed))
                 .isPresent();
     }

@@ -142,17 +142,13 @@ record ConnectionCalls(Interpreter run) {
      */
     Optional<State> backTo(Set<ClaimId> held, ConnectionId connection, Position at, State state) {
         return state.on(connection)
-                .filter(
-                        open -> !held.isEmpty()
-                                && held.containsAll(open.held())
-                                && !open.rollbackOnly()
-                                && run.model
-                                        .assumptions()
-                                        .grant(
-                                                Premise.SAME_TRANSACTION,
-                                                at.member(),
-                                                at.span(),
-                                                "a failure undoes only the work after the savepoint, and never the whole transaction"))
+                .filter(open -> !held.isEmpty()
+                        && held.containsAll(open.held())
+                        && !open.rollbackOnly()
+                        && run.model.assumes(
+                                Premise.SAME_TRANSACTION,
+                                at,
+                                "a failure undoes only the work after the savepoint, and never the whole transaction"))
                 .map(open -> state.with(connection, Optional.of(open.check(held))));
     }
 

@@ -2,6 +2,7 @@ package dev.fencing.code.commit.interpreter;
 
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.claimcheck.CheckResults;
 import dev.fencing.code.commit.claimcheck.Sent;
 import dev.fencing.code.commit.spring.Wiring;
@@ -53,20 +54,17 @@ record DatabaseCalls(Interpreter run) {
         Set<Site> sites = run.hooks.sites.sitesAt(frame.root(change), frame.body(), Optional.of(change)).stream()
                 .filter(site -> run.model.changesEntity(frame.body(), change, site))
                 .collect(Collectors.toSet());
-        if (!sites.isEmpty() && run.tracker.stores().isPresent()) {
-            return run.tracker.stores().get().reached(frame, change, sites, operands, state);
+        if (!sites.isEmpty() && run.tracker.stores.isPresent()) {
+            return run.tracker.stores.get().reached(frame, change, sites, operands, state);
         }
         ConnectionId loader = entity.handle().context().or(ConnectionId.THREAD);
         ConnectionId context = !sites.isEmpty()
                         && state.on(loader).isEmpty()
                         && state.on(frame.scope().context()).isPresent()
-                        && run.model
-                                .assumptions()
-                                .grant(
-                                        Premise.FRESH_ENTITY,
-                                        frame.member(),
-                                        change.span(),
-                                        "the changed object is a copy, or an entity of this transaction, so that no other one writes it")
+                        && run.model.assumes(
+                                Premise.FRESH_ENTITY,
+                                new Position(frame.member(), change.span()),
+                                "the changed object is a copy, or an entity of this transaction, so that no other one writes it")
                 ? frame.scope().context()
                 : loader;
         return sites.isEmpty()
@@ -171,13 +169,10 @@ record DatabaseCalls(Interpreter run) {
                 || (state.isInTransaction()
                         && run.model.assumptions().covers(Premise.SAME_TRANSACTION, member)
                         && wiring.hasUntracedPool(member, call.call())
-                        && run.model
-                                .assumptions()
-                                .grant(
-                                        Premise.SAME_TRANSACTION,
-                                        member,
-                                        call.span(),
-                                        "this statement uses the DataSource of the transaction"));
+                        && run.model.assumes(
+                                Premise.SAME_TRANSACTION,
+                                call.position(),
+                                "this statement uses the DataSource of the transaction"));
     }
 
     private static ConnectionId connection(Invocation call, boolean joinsThread) {
@@ -296,8 +291,7 @@ record DatabaseCalls(Interpreter run) {
     }
 
     private List<State.Result> answered(Sent statement, Set<ClaimId> checked, State.Result result) {
-        return run.tracker
-                .queries()
-                .answered(statement, !checked.isEmpty(), run.goal.answered(statement, checked, result));
+        return run.tracker.queries.answered(
+                statement, !checked.isEmpty(), run.goal.answered(statement, checked, result));
     }
 }

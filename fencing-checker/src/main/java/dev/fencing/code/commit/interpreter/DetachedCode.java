@@ -68,7 +68,7 @@ record DetachedCode(Interpreter run) {
                         .marks(),
                 state.position());
         List<State> ends = new ArrayList<>();
-        int loads = run.tracker.loaded().count();
+        int loads = run.tracker.loaded.count();
         int skipped = run.skippedCallees;
         code.apply(inner, start).forEach(each -> ends.add(each.state()));
         Predicate<State> isDisturbed = end ->
@@ -81,8 +81,8 @@ record DetachedCode(Interpreter run) {
         inner.exits().all().forEach(exit -> ends.add(exit.state()));
         ends.forEach(each -> run.ends.mayCommit(each, Gap.CALLBACK));
         // The containers that it has filled now depend on its claims.
-        State after = run.tracker.loaded().count() > loads
-                ? run.tracker.loaded().add(frame, at, Mark.Loaded.How.POSSIBLY, state)
+        State after = run.tracker.loaded.count() > loads
+                ? run.tracker.loaded.add(frame, at, Mark.Loaded.How.POSSIBLY, state)
                 : state;
         for (State end : ends) {
             after = after.absorb(end);

@@ -179,14 +179,14 @@ record ExpressionInterpreter(Interpreter run) {
                     .toList();
         } else if (code instanceof Expression.Operation operation) {
             return run.tracker
-                    .tests()
+                    .tests
                     .operation(frame, operation, parts, state)
                     .or(() ->
                             operator.matches("[=!]=") && parts.get(1).constant().equals(Constant.NULL)
                                     ? KnownValues.testsAbsence(parts.get(0), operator.equals("=="), state)
                                     : Optional.empty())
-                    .orElseGet(() -> List.of(
-                            computed(frame, code, parts, run.tracker.tests().usedOtherwise(parts, state))));
+                    .orElseGet(
+                            () -> List.of(computed(frame, code, parts, run.tracker.tests.usedOtherwise(parts, state))));
         }
         return List.of(computed(frame, code, parts, state));
     }
@@ -229,13 +229,12 @@ record ExpressionInterpreter(Interpreter run) {
         }
         State state = run.database.changeEntity(frame, change, old, List.of(old, value), result.state());
         // A row knows its own values, and a field of that name in another object does not get them.
-        State after =
-                old.object() instanceof RowValue.Column && run.tracker.stores().isPresent()
-                        ? state
-                        : absorb(frame, owner, List.of(value), state);
+        State after = old.object() instanceof RowValue.Column && run.tracker.stores.isPresent()
+                ? state
+                : absorb(frame, owner, List.of(value), state);
         return frame.body()
                 .field(target)
-                .map(field -> run.tracker.changes().store(frame, change, field, old, value, after))
+                .map(field -> run.tracker.changes.store(frame, change, field, old, value, after))
                 .orElse(List.of(after));
     }
 
@@ -363,16 +362,14 @@ record ExpressionInterpreter(Interpreter run) {
                 frame,
                 access.span(),
                 frame.body().type(access),
-                run.tracker
-                        .rows()
-                        .read(
-                                frame,
-                                access,
-                                whole,
-                                run.tracker
-                                        .loaded()
-                                        .navigated(frame, access, owner.state())
-                                        .giving(value)));
+                run.tracker.rows.read(
+                        frame,
+                        access,
+                        whole,
+                        run.tracker
+                                .loaded
+                                .navigated(frame, access, owner.state())
+                                .giving(value)));
     }
 
     private List<State.Result> created(Frame frame, Expression.New created, State state) {

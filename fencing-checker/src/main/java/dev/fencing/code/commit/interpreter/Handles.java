@@ -58,7 +58,7 @@ record Handles(Interpreter run) {
     /** Code that is not followed may commit on a connection that it is given. */
     State handOver(Invocation call, State before) {
         run.goal.handedOver(call);
-        State state = run.tracker.changes().handedOver(call, before);
+        State state = run.tracker.changes.handedOver(call, before);
         boolean isGiven = call.positions()
                 .anyMatch(i -> !List.of(ConnectionId.NONE, call.receiver().connection())
                                 .contains(call.arguments().get(i).connection())

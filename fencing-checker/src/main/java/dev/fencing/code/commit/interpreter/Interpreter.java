@@ -114,7 +114,7 @@ final class Interpreter {
     }
 
     private int learnt() {
-        return keys.knownBatches() + tracker.comparisons().knownTests();
+        return keys.knownBatches() + tracker.comparisons.knownTests();
     }
 
     String qualified(Frame frame, String type) {
@@ -145,7 +145,7 @@ final class Interpreter {
                         state));
         stack.leave();
         return new RepeatedCalls.Outcome(
-                tracker.stores().map(each -> each.claimedRows().returned(member, results)).orElse(results).stream()
+                tracker.stores.map(each -> each.claimedRows().returned(member, results)).orElse(results).stream()
                         .map(each -> each.state().leave(call.id()).giving(each.value()))
                         .toList(),
                 frame.exits().all().stream()

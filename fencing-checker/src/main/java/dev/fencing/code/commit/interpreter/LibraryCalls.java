@@ -50,9 +50,8 @@ record LibraryCalls(Interpreter run) {
     private Optional<List<State.Result>> known(Invocation call, State entry) {
         return KnownValues.call(call.owner(), call.name(), call.receiver(), call.arguments())
                 .map(value -> {
-                    State state = run.tracker
-                            .tests()
-                            .usedOtherwise(call.operands(), run.detached.escape(call.frame(), call.arguments(), entry));
+                    State state = run.tracker.tests.usedOtherwise(
+                            call.operands(), run.detached.escape(call.frame(), call.arguments(), entry));
                     run.failures.ofLibrary(call, state, state);
                     return List.of(state.giving(value));
                 });
@@ -63,9 +62,9 @@ record LibraryCalls(Interpreter run) {
         Frame frame = call.frame();
         State state = run.handles.handOver(call, run.detached.escape(frame, call.arguments(), entry));
         state = run.database.changeEntity(frame, call.call(), call.receiver(), call.operands(), state);
-        state = run.tracker.loaded().flushedOrCleared(call, state);
+        state = run.tracker.loaded.flushedOrCleared(call, state);
         if (run.followsRows && run.model.jobLoads().mayLoad(frame.body(), call.call())) {
-            state = run.tracker.loaded().add(frame, call.span(), Mark.Loaded.How.POSSIBLY, state);
+            state = run.tracker.loaded.add(frame, call.span(), Mark.Loaded.How.POSSIBLY, state);
         }
         if (!frame.body().types().callees().logs(call.call())
                 && frame.body().field(call.call()).isEmpty()) {
@@ -86,7 +85,7 @@ record LibraryCalls(Interpreter run) {
         StaticType type = frame.body().type(creates ? call.call().receiver().orElseThrow() : call.call());
         State.Result result = run.identities.ofCall(call, type, isStatic, derived(call, type, isStatic, state));
         return run.tracker
-                .stores()
+                .stores
                 .filter(any -> creates)
                 .map(each -> result.with(each.claimedRows().constructed(call, type.name(), result.value())))
                 .orElse(result);

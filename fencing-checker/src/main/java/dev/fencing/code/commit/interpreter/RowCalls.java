@@ -51,7 +51,7 @@ record RowCalls(Interpreter run) {
             return Optional.empty();
         }
         Optional<List<State.Result>> results = run.tracker
-                .tests()
+                .tests
                 .call(call, state)
                 .or(() -> computed(call, state).map(each -> List.of(state.giving(each))))
                 .or(() -> ofContainer(call, state));
@@ -71,11 +71,7 @@ record RowCalls(Interpreter run) {
         Tracked value = call.arguments().get(0);
         return results.stream()
                 .flatMap(result ->
-                        run
-                                .tracker
-                                .changes()
-                                .store(call.frame(), call.call(), field, row, value, result.state())
-                                .stream()
+                        run.tracker.changes.store(call.frame(), call.call(), field, row, value, result.state()).stream()
                                 .map(each -> each.giving(row.object() instanceof RowValue ? row : result.value())))
                 .toList();
     }
@@ -96,16 +92,15 @@ record RowCalls(Interpreter run) {
         List<Tracked> given = call.arguments();
         Tracked receiver = call.receiver();
         if (receiver.object() instanceof RowValue.Whole whole
-                && !run.tracker.rows().source(whole.row()).isManaged()
+                && !run.tracker.rows.source(whole.row()).isManaged()
                 && !Containers.isContainer(call.owner())
                 && ReadColumns.label(call.call()).isPresent()) {
             return ReadColumns.label(call.call())
-                    .map(label -> run.tracker
-                            .rows()
-                            .column(whole.row(), label, state.giving(Tracked.from(List.of(receiver)))));
+                    .map(label ->
+                            run.tracker.rows.column(whole.row(), label, state.giving(Tracked.from(List.of(receiver)))));
         } else if (receiver.object() instanceof RowValue.Column column
                 && call.name().startsWith("plus")
-                && run.tracker.rows().source(column.row()).mapping().isLease(column.attribute())) {
+                && run.tracker.rows.source(column.row()).mapping().isLease(column.attribute())) {
             // A heartbeat plus a timeout is the end of the lease. A method with a body does not get here.
             return Optional.of(Tracked.from(call.operands()).holding(column));
         }

@@ -282,7 +282,7 @@ record SourceCalls(Interpreter run) {
         Gap limit = run.stack.limitFor(target).orElse(null);
         if (limit != null) {
             if (run.goal.isReachedFrom(target)
-                    || (run.tracker.stores().isPresent()
+                    || (run.tracker.stores.isPresent()
                             && invocation.operands().stream()
                                     .anyMatch(each -> each.object() instanceof RowValue.Whole))) {
                 run.hooks.sites.giveUp(frame.root(call), limit, invocation);
@@ -323,11 +323,11 @@ record SourceCalls(Interpreter run) {
                 invocation.operands(),
                 run.detached.escape(frame, invocation.arguments(), entry));
         state = run.handles.handOver(invocation, state);
-        state = run.tracker.loaded().advised(frame, target, state);
+        state = run.tracker.loaded.advised(frame, target, state);
         boolean queries = run.model.has(target, Effect.DATABASE);
         run.skippedCallees += queries ? 1 : 0;
         if (run.followsRows && run.model.has(target, Effect.LOADS_JOBS)) {
-            state = run.tracker.loaded().add(frame, invocation.span(), Mark.Loaded.How.POSSIBLY, state);
+            state = run.tracker.loaded.add(frame, invocation.span(), Mark.Loaded.How.POSSIBLY, state);
         }
         if (target.isCompiled() && queries) {
             state = run.ends.mayCommit(state, Gap.UNFOLLOWED);
@@ -373,7 +373,7 @@ record SourceCalls(Interpreter run) {
                     run.keys.claimed(each.value().claims(), invocation.arguments());
                     State state = run.ownClaims.returned(
                             each.value().claims().iterator().next(),
-                            run.tracker.loaded().add(frame, invocation.span(), Mark.Loaded.How.ITSELF, each.state()));
+                            run.tracker.loaded.add(frame, invocation.span(), Mark.Loaded.How.ITSELF, each.state()));
                     for (Expression key : invocation.call().arguments()) {
                         for (LocalVariable variable :
                                 frame.syntax().variable(key).stream().toList()) {

@@ -329,7 +329,7 @@ record StatementInterpreter(Interpreter run) {
                     .filter(truth -> truth
                             ? tests.stream().anyMatch(each -> each.mayBe(true))
                             : tests.stream().allMatch(each -> each.mayBe(false)))
-                    .flatMap(truth -> run.tracker.tests().selecting(frame, selected, labels, truth).stream()
+                    .flatMap(truth -> run.tracker.tests.selecting(frame, selected, labels, truth).stream()
                             .map(each -> each.giving(truth)))
                     .toList();
         }
@@ -343,7 +343,7 @@ record StatementInterpreter(Interpreter run) {
             // A pattern of the selector's own type only names its value.
             return guarded(frame, clause, declare(frame, pattern, selected));
         }
-        State tested = run.tracker.tests().usedOtherwise(List.of(selected.value()), state);
+        State tested = run.tracker.tests.usedOtherwise(List.of(selected.value()), state);
         return both(
                 guarded(frame, clause, run.expressions.bind(frame, pattern, tested.giving(selected.value()))),
                 List.of(tested.giving(false)));

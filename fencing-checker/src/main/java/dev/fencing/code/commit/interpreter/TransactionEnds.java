@@ -27,7 +27,7 @@ record TransactionEnds(Interpreter run) {
         state.transactions()
                 .values()
                 .forEach(each -> each.unchecked().forEach(write -> run.hooks.gaps.fail(write.site(), fault)));
-        state.transactions().values().forEach(run.tracker.rows()::commit);
+        state.transactions().values().forEach(run.tracker.rows::commit);
         return state.updateAll(Transaction::restarted);
     }
 
@@ -42,7 +42,7 @@ record TransactionEnds(Interpreter run) {
                 .ifPresent(each -> each.unchecked()
                         .filter(write -> !run.checks.assumed().isOfHeldJob(write, each))
                         .forEach(write -> run.hooks.gaps.fail(write.site(), fault(each, write, fault.get()))));
-        state.on(connection).filter(each -> !each.rollbackOnly()).ifPresent(run.tracker.rows()::commit);
+        state.on(connection).filter(each -> !each.rollbackOnly()).ifPresent(run.tracker.rows::commit);
         return state.on(connection).filter(Transaction::rollbackOnly).isPresent()
                 ? state.rolledBack(connection)
                 : state.with(connection, Optional.empty());

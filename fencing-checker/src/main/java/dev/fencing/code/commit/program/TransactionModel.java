@@ -2,9 +2,12 @@ package dev.fencing.code.commit.program;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.assumptions.Assumptions;
+import dev.fencing.code.assumptions.Doubt;
+import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.spring.ProxyAdvice;
 import dev.fencing.code.commit.spring.SpringModel;
 import dev.fencing.code.commit.state.Site;
@@ -130,6 +133,11 @@ public final class TransactionModel {
 
     public Assumptions assumptions() {
         return Assumptions.of(module());
+    }
+
+    /** Whether the user has assumed a premise for some code, so that the running proof may go on. */
+    public boolean assumes(Premise premise, Position code, String fact) {
+        return assumptions().grant(Set.of(new Doubt(premise, code.member(), code.span(), fact)));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.fencing.code.commit.rows;
 
 import dev.fencing.code.assumptions.Premise;
 import dev.fencing.code.commit.Gap;
+import dev.fencing.code.commit.Position;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.Constant;
 import dev.fencing.code.commit.state.Invocation;
@@ -193,13 +194,10 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
     }
 
     private boolean isAssumed(Member method) {
-        return run.model
-                .assumptions()
-                .grant(
-                        Premise.SAME_JOB,
-                        method,
-                        method.method().span(),
-                        "the result has the epoch or ticket that the method has stored, and none if it has claimed nothing");
+        return run.model.assumes(
+                Premise.SAME_JOB,
+                Position.of(method),
+                "the result has the epoch or ticket that the method has stored, and none if it has claimed nothing");
     }
 
     private static Optional<Mark.Claimed> claimed(int row, State state) {

@@ -167,14 +167,11 @@ public final class LoadedJobs {
                 .map(places::get)
                 .or(() -> run.model.jobLoads().before(run.stack.first(), joins, isChecked))
                 .filter(load -> isKnown.getAsBoolean()
-                        || !run.model
-                                .assumptions()
-                                .grant(
-                                        Premise.FRESH_ENTITY,
-                                        lock.member(),
-                                        lock.span(),
-                                        "this job is not in the persistence context yet, although the code at "
-                                                + load.describe() + " may have loaded it"))
+                        || !run.model.assumes(
+                                Premise.FRESH_ENTITY,
+                                lock,
+                                "this job is not in the persistence context yet, although the code at "
+                                        + load.describe() + " may have loaded it"))
                 // A load that only shares a web request with the lock, or is not certain, is merely a possible one.
                 .map(load -> byThisTransaction.test(Mark.Loaded.How.ITSELF)
                         ? GapKind.LOADED_BEFORE.of(load)
@@ -213,13 +210,8 @@ public final class LoadedJobs {
             return false;
         }
         // This comes last, because it records that the proof relies on the assumption.
-        return run.model
-                .assumptions()
-                .grant(
-                        Premise.FRESH_ENTITY,
-                        call.frame().member(),
-                        call.span(),
-                        "this statement changes no job that the transaction has loaded");
+        return run.model.assumes(
+                Premise.FRESH_ENTITY, call.position(), "this statement changes no job that the transaction has loaded");
     }
 
     private boolean namesKnownJob(Sent statement, ExecutedSql.Sql text, TableName table, State state) {

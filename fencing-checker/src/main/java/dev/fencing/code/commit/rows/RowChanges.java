@@ -275,13 +275,7 @@ public record RowChanges(RowTracker run) {
     private boolean isAssumedUnchanged(Invocation call) {
         return !Containers.isContainer(call.owner())
                 && ManagedEntities.copiesInto(call.owner(), call.name()).isEmpty()
-                && run.model
-                        .assumptions()
-                        .grant(
-                                Premise.FRESH_ENTITY,
-                                call.frame().member(),
-                                call.span(),
-                                "this call leaves the locked job as it is");
+                && run.model.assumes(Premise.FRESH_ENTITY, call.position(), "this call leaves the locked job as it is");
     }
 
     /** Whether a call is taken to leave the entities among its arguments as they are. */

@@ -298,13 +298,10 @@ public final class RowQueries {
         return query.type().content().name().equals(job.className())
                 && run.model.jobLoads().isOfJpa(query.body(), query.call())
                 && run.stores.isPresent()
-                && run.model
-                        .assumptions()
-                        .grant(
-                                Premise.SAVES_LOCKED_JOB,
-                                query.frame().member(),
-                                query.span(),
-                                "the job that is locked here is saved after its last change, with all of its columns");
+                && run.model.assumes(
+                        Premise.SAVES_LOCKED_JOB,
+                        query.position(),
+                        "the job that is locked here is saved after its last change, with all of its columns");
     }
 
     private static String condition(RowRead read, RowMapping mapping, List<Tracked> values) {

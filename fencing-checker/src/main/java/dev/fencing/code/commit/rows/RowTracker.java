@@ -16,13 +16,13 @@ public final class RowTracker {
     final CheckedClaims checks;
     final RowHooks hooks;
     final boolean followsRows;
-    final Rows rows = new Rows(this);
-    final RowQueries queries = new RowQueries(this);
-    final RowTests tests = new RowTests(this);
-    final EpochComparisons comparisons = new EpochComparisons(this);
-    final RowChanges changes = new RowChanges(this);
-    final LoadedJobs loaded = new LoadedJobs(this);
-    final Optional<EntityStores> stores;
+    public final Rows rows = new Rows(this);
+    public final RowQueries queries = new RowQueries(this);
+    public final RowTests tests = new RowTests(this);
+    public final EpochComparisons comparisons = new EpochComparisons(this);
+    public final RowChanges changes = new RowChanges(this);
+    public final LoadedJobs loaded = new LoadedJobs(this);
+    public final Optional<EntityStores> stores;
 
     /** Without {@code followsRows}, no query starts a row, so no test in Java counts as a claim check. */
     public RowTracker(CallStack stack, CheckedClaims checks, RowHooks hooks, boolean followsRows) {
@@ -32,33 +32,5 @@ public final class RowTracker {
         this.hooks = hooks;
         this.followsRows = followsRows;
         this.stores = hooks.entities().map(listener -> new EntityStores(this, listener));
-    }
-
-    public Rows rows() {
-        return rows;
-    }
-
-    public RowQueries queries() {
-        return queries;
-    }
-
-    public RowTests tests() {
-        return tests;
-    }
-
-    public EpochComparisons comparisons() {
-        return comparisons;
-    }
-
-    public RowChanges changes() {
-        return changes;
-    }
-
-    public LoadedJobs loaded() {
-        return loaded;
-    }
-
-    public Optional<EntityStores> stores() {
-        return stores;
     }
 }
