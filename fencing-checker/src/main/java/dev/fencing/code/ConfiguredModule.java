@@ -73,7 +73,7 @@ public final class ConfiguredModule {
      * Limits a second check of the same files to the paths through some members. The first must have checked all files.
      */
     public static void limit(JavaChecker second, JavaChecker first, List<Member> members) {
-        second.limitTo(first.focusOn(members));
+        second.files().limitTo(first.focusOn(members));
     }
 
     /** Returns what the analyses read, which the released {@link Module} does not show. */

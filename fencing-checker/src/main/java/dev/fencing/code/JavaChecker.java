@@ -63,7 +63,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -235,14 +234,6 @@ public final class JavaChecker {
         return withAssumptions(file, this::checkWhole);
     }
 
-    void reportTo(Consumer<String> progress) {
-        files.reportTo(progress);
-    }
-
-    void limitTo(Focus focus) {
-        files.limitTo(focus);
-    }
-
     Focus focusOn(List<Member> members) {
         return writes.storedIfKnown()
                 .map(stored -> files.focusOn(members, stored))
@@ -325,7 +316,7 @@ public final class JavaChecker {
         return details.addTo(suppressions ? Suppressions.in(file).apply(result) : result, file);
     }
 
-    private EvaluatedFiles files() {
+    EvaluatedFiles files() {
         return files;
     }
 

@@ -36,12 +36,12 @@ public final class ProjectChecker {
 
     /** Passes what is being done to {@code progress}, whenever that changes within the check of one file. */
     public void reportTo(Consumer<String> progress) {
-        checker.reportTo(progress);
+        checker.files().reportTo(progress);
     }
 
     /** Skips the files outside a focus. Call it before any file is checked. */
     public void limitTo(Focus focus) {
-        checker.limitTo(focus);
+        checker.files().limitTo(focus);
     }
 
     /** Returns the focus for a further check of some members. Call it after all files have been checked. */

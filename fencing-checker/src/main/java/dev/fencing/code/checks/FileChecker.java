@@ -38,7 +38,12 @@ import java.util.stream.Collectors;
  * Evaluates the members of a file, and runs the checks that need no other file's writes. {@link CrossFileChecker} runs
  * the others.
  */
-public final class FileChecker {
+public record FileChecker(
+        ProgramContext program,
+        UnexplainedCalls unexplained,
+        ClaimEntityCheck claimEntities,
+        LockedQueryCheck lockedQueries,
+        RepeatedKeyCheck repeatedKeys) {
 
     /** The results for a file, to which {@link CrossFileChecker} adds its findings. */
     public record LocalResult(
@@ -51,25 +56,6 @@ public final class FileChecker {
         }
     }
 
-    private final ProgramContext program;
-    private final UnexplainedCalls unexplained;
-    private final ClaimEntityCheck claimEntities;
-    private final LockedQueryCheck lockedQueries;
-    private final RepeatedKeyCheck repeatedKeys;
-
-    public FileChecker(
-            ProgramContext program,
-            UnexplainedCalls unexplained,
-            ClaimEntityCheck claimEntities,
-            LockedQueryCheck lockedQueries,
-            RepeatedKeyCheck repeatedKeys) {
-        this.program = program;
-        this.unexplained = unexplained;
-        this.claimEntities = claimEntities;
-        this.lockedQueries = lockedQueries;
-        this.repeatedKeys = repeatedKeys;
-    }
-
     /** Whether a file must be checked even if none of its members has SQL. */
     boolean isNeeded(SourceFile file) {
         return claimEntities.isNeeded(file);
@@ -80,11 +66,10 @@ public final class FileChecker {
     }
 
     LocalResult check(SourceFile file, Predicate<Span> members, SqlChecker sql) {
-        FileEvaluator evaluator = new FileEvaluator(
-                program.module(), file, program.declarations(), program.today(), program.answering(), members);
+        FileEvaluator evaluator = new FileEvaluator(program, file, members);
         List<EvaluatedMember> evaluated = evaluator.read();
         if (evaluated.stream().noneMatch(member -> member.budget().isExhausted())) {
-            program.proofs().model().evaluated(file, bodiesWithinBudget(evaluated));
+            program.proofs().model().sql().evaluated(file, bodiesWithinBudget(evaluated));
         }
         FileContext context = FileContext.of(program, file);
         FileFindings findings = context.findings();

@@ -67,24 +67,19 @@ public final class FileEvaluator {
     private final Declarations declarations;
     private final Predicate<Span> demanded;
     private final LocalDate today;
+    /** The mapper methods whose update count must be tested. */
     private final Set<String> answering;
+
     private final List<EvaluatedMember> members = new ArrayList<>();
     private final List<Allowance> allowances = new ArrayList<>();
 
-    /** {@code answering} holds the mapper methods whose update count must be tested. */
-    public FileEvaluator(
-            ProgramIndex module,
-            SourceFile file,
-            Declarations declarations,
-            LocalDate today,
-            Set<String> answering,
-            Predicate<Span> demanded) {
+    public FileEvaluator(ProgramContext program, SourceFile file, Predicate<Span> demanded) {
         this.demanded = demanded;
-        this.answering = answering;
-        this.module = module;
+        this.answering = program.answering();
+        this.module = program.module();
         this.file = file;
-        this.declarations = declarations;
-        this.today = today;
+        this.declarations = program.declarations();
+        this.today = program.today();
     }
 
     /** Evaluates and returns the selected members. */

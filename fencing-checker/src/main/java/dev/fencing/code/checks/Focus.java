@@ -40,7 +40,7 @@ public record Focus(List<Member> members, Set<String> selfContained, Set<String>
                 .forEach(skipped::remove);
         for (SourceFile file : model.module().files()) {
             if (skipped.contains(file.path()) || quiet.contains(file.path())) {
-                model.evaluated(file, List.of());
+                model.sql().evaluated(file, List.of());
             }
         }
         // An assumption can turn a statement into a claim check, whose callers then have rules to keep.

@@ -8,16 +8,13 @@ import dev.fencing.code.checks.claims.PresentedEpochs;
 import dev.fencing.code.checks.claims.RequiredEpochCheck;
 import dev.fencing.code.checks.claims.SharedClaimCheck;
 import dev.fencing.code.checks.entities.EntityCheck;
-import dev.fencing.code.checks.entities.JobFence;
 import dev.fencing.code.checks.file.EvaluatedMember;
-import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.results.ResultCheck;
 import dev.fencing.code.checks.results.StaleInputCheck;
 import dev.fencing.code.checks.results.TestedWriteCheck;
 import dev.fencing.code.checks.results.UnlockedReadCheck;
 import dev.fencing.code.checks.sql.ComputedNames;
 import dev.fencing.code.checks.sql.EpochCheck;
-import dev.fencing.code.checks.sql.FencedTransactionSql;
 import dev.fencing.code.commit.program.UntracedEpoch;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.queries.DeclaredSql;
@@ -30,7 +27,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.BodyCalls;
 import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
@@ -51,8 +47,7 @@ import java.util.stream.Stream;
 final class MemberChecker {
 
     private final ProgramContext program;
-    private final ProgramIndex module;
-    private final SourceFile file;
+    private final FileContext context;
     private final Declarations declarations;
     private final MethodSummaries summaries;
     private final ClaimMethodCheck claimMethods;
@@ -63,20 +58,14 @@ final class MemberChecker {
     private final TestedWriteCheck testedWrites;
     private final StaleInputCheck staleInputs;
     private final KnownWork knownWork;
-    private final FileFindings inFile;
-    private final FencedTransactionSql transactions;
-    private final JobFence jobFence;
     private final SqlUseChecker sqlUses;
 
     MemberChecker(ProgramContext program, FileContext context, SqlChecker checker) {
+        ProgramIndex module = program.module();
         this.program = program;
-        this.module = program.module();
+        this.context = context;
         this.declarations = program.declarations();
         this.summaries = program.summaries();
-        this.file = context.file();
-        this.inFile = context.findings();
-        this.transactions = context.transactions();
-        this.jobFence = context.jobFence();
         this.sqlUses = new SqlUseChecker(program, context, checker);
         DeclaredSql declared = new DeclaredSql(module, program.mapperSql());
         this.claimMethods = new ClaimMethodCheck(declared, declarations, program.queries(), summaries);
@@ -98,9 +87,9 @@ final class MemberChecker {
     }
 
     private void check(Member member, MethodState body, ComputedNames names) {
-        new EntityCheck(module, declarations).updates(body);
+        new EntityCheck(program.module(), declarations).updates(body);
         Set<SqlUse> counted = sqlUses.check(body, names);
-        claimMethods.check(body, inFile);
+        claimMethods.check(body, context.findings());
         body.problems().addAll(unlockedReads.check(body));
         requiredEpochs.checkUnfollowed(body);
         List<MethodState.Passed> passed = epochs.passedIn(member, body);
@@ -116,7 +105,7 @@ final class MemberChecker {
                                 program.proofs().model()))
                         .toList(),
                 summaries,
-                inFile);
+                context.findings());
         staleInputs.check(body);
         if (!new SharedClaimCheck(body, summaries).check()) {
             fetchedClaims.check(member, body);
@@ -131,15 +120,15 @@ final class MemberChecker {
         for (Problem problem : body.problems()) {
             boolean elsewhere = problem.query().filter(this::readsOtherTables).isPresent();
             boolean unconcerned = problem.rule() == Rule.UnparsableSql
-                    && !program.mentionsTable(SourceText.compact(file, problem.at()));
+                    && !program.mentionsTable(SourceText.compact(context.file(), problem.at()));
             boolean needsNoCount = problem.rule() == Rule.FencedResultIgnored
                     && body.code().isEmpty()
                     && (claimMethods.lastAcknowledgements().isAt(body, problem.at())
-                            || knownWork.isAssumedAbsent(problem.rule(), file, problem.at()));
+                            || knownWork.isAssumedAbsent(problem.rule(), context.file(), problem.at()));
             if (elsewhere || unconcerned || needsNoCount) {
                 continue;
             }
-            inFile.add(body.place(), problem);
+            context.findings().add(body.place(), problem);
         }
     }
 
@@ -147,7 +136,8 @@ final class MemberChecker {
     private boolean isFencedByTransaction(CallSite call, Span at) {
         return call.callee()
                 .filter(Callee::isFencedWrite)
-                .filter(any -> transactions.covers(at) || jobFence.reliesOnJob(at))
+                .filter(any ->
+                        context.transactions().covers(at) || context.jobFence().reliesOnJob(at))
                 .filter(callee -> {
                     List<String> named = callee.fencedTables().orElseThrow();
                     List<FencedTable> tables = named.isEmpty()

@@ -14,7 +14,6 @@ import dev.fencing.code.dataflow.Invocations;
 import dev.fencing.code.models.mybatis.InheritedWrites;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.models.orm.EntityNames;
-import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
@@ -31,7 +30,6 @@ import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.classify.Sentences;
 import dev.fencing.rule.classify.SqlShapes;
 import dev.fencing.rule.message.Messages;
-import dev.fencing.table.Declarations;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -47,9 +45,8 @@ final class SqlUseChecker {
     /** The number of values of a string that are tried before all are expanded. */
     static final int SAMPLE_THRESHOLD = 8;
 
+    private final ProgramContext program;
     private final ProgramIndex module;
-    private final Declarations declarations;
-    private final EntityQueries queries;
     private final WriteClassifier classifier;
     private final FileFindings inFile;
     private final NonJobWriters nonJobWriters;
@@ -62,9 +59,8 @@ final class SqlUseChecker {
     private final SqlTextChecker textChecker;
 
     SqlUseChecker(ProgramContext program, FileContext context, SqlChecker checker) {
+        this.program = program;
         this.module = program.module();
-        this.declarations = program.declarations();
-        this.queries = program.queries();
         this.classifier = program.summaries().sql();
         this.inFile = context.findings();
         this.nonJobWriters = context.nonJobWriters();
@@ -72,9 +68,9 @@ final class SqlUseChecker {
         this.sqlCheck = new SqlCheck(
                 module,
                 context.file(),
-                declarations,
+                program.declarations(),
                 checker,
-                queries,
+                program.queries(),
                 context.transactions(),
                 saves,
                 context.jobFence(),
@@ -82,7 +78,7 @@ final class SqlUseChecker {
                 false);
         this.threadSql = new ThreadSql(program.orm(), sqlCheck, inFile, context.writes());
         this.messages = new MessageStrings(module);
-        this.literals = SqlLiterals.of(module, declarations);
+        this.literals = SqlLiterals.of(module, program.declarations());
         this.templates = new TemplateSites(module, checker);
         this.textChecker = new SqlTextChecker(program, context, threadSql);
     }
@@ -95,7 +91,7 @@ final class SqlUseChecker {
     Set<SqlUse> check(MethodState body, ComputedNames names) {
         Set<SqlUse> counted = new HashSet<>();
         for (SqlUse use : body.uses()) {
-            Optional<WriteSite> byRecord = nonJobWriters.recordWrite(body, use, declarations);
+            Optional<WriteSite> byRecord = nonJobWriters.recordWrite(body, use, program.declarations());
             byRecord.ifPresent(inFile::add);
             byRecord.ifPresent(site -> threadSql.ofNonJobWriter(use, site, Optional.empty()));
             if (byRecord.isEmpty()
@@ -186,7 +182,8 @@ final class SqlUseChecker {
                     && !counts
                     && (use.is(SqlUse.Trait.COUNTED) || !use.discardedCounts().isEmpty())) {
                 WriteContext context = sqlCheck.context(body, use);
-                counts = classifier.matters(use, each, context, queries.inEntities(context));
+                counts =
+                        classifier.matters(use, each, context, program.queries().inEntities(context));
             }
         }
         if (accepted

@@ -81,7 +81,7 @@ public final class LockedValues {
 
     /** Returns the argument at a position, or the value of the call there that binds it. */
     public Optional<Expression> argumentAt(Span binding) {
-        return variables.expressions().stream()
+        return variables.syntax().expressions().stream()
                 .filter(each -> binding.contains(each.span()) && each.span().end() == binding.end())
                 .min(Comparator.comparingInt(each -> each.span().start()))
                 .or(() -> variables

@@ -133,10 +133,6 @@ final class MethodVariables {
         return call.name().matches("add(All|First|Last)?|set|replaceAll");
     }
 
-    List<Expression> expressions() {
-        return scopes.expressions();
-    }
-
     Stream<Expression.Call> calls() {
         return scopes.nodes(Expression.Call.class);
     }

@@ -31,19 +31,7 @@ import java.util.Optional;
  * <p>A name is made from the place that gave a value. When that place runs again, as in a loop, the older values lose
  * their names. So values from two rounds are never taken for the same.
  */
-public final class Identities {
-
-    private final TransactionModel model;
-    private final CallStack stack;
-    private final BuiltObjects built;
-    private final ClaimKeys keys;
-
-    public Identities(TransactionModel model, CallStack stack, BuiltObjects built, ClaimKeys keys) {
-        this.model = model;
-        this.stack = stack;
-        this.built = built;
-        this.keys = keys;
-    }
+public record Identities(TransactionModel model, CallStack stack, BuiltObjects built, ClaimKeys keys) {
 
     /** Names a value that is put in a variable, unless it has a name. */
     public State.Result named(Frame frame, Span at, State.Result result) {
@@ -100,7 +88,7 @@ public final class Identities {
         }
         int place = stack.place(call.frame(), call.span());
         Tracked id = call.arguments().get(Math.min(1, call.arguments().size() - 1));
-        model.keyFields().fields(call.type().content().name()).stream()
+        model.module().instanceFields(call.type().content().name()).stream()
                 .filter(each -> Trees.hasAnnotation(each.field().annotations(), "Id"))
                 .forEach(field -> built.fill(place, field, id));
         return renewed(Identity.at(place), result);

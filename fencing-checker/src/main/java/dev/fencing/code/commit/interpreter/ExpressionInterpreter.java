@@ -286,7 +286,7 @@ record ExpressionInterpreter(Interpreter run) {
         if (pattern instanceof Expression.TypePattern outer
                 && outer.components().contains(part)) {
             String type = run.qualified(frame, outer.type().name());
-            field = run.model.keyFields().fields(type).stream()
+            field = run.model.module().instanceFields(type).stream()
                     .skip(outer.components().indexOf(part))
                     .findFirst();
         }

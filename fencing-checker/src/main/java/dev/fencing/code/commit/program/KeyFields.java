@@ -108,7 +108,7 @@ public final class KeyFields {
         }
         // A library fills a field from the column of its name. A parameter of the claim may be the key or the worker's
         // name.
-        List<KnownField> mapped = fields(type).stream()
+        List<KnownField> mapped = module.instanceFields(type).stream()
                 .filter(each -> !ofOtherColumns.contains(each) && isMappedTo(column, each.field()))
                 .toList();
         boolean hasKeyParameter = claimedBy.stream()
@@ -140,11 +140,6 @@ public final class KeyFields {
                 || field.annotations().stream()
                         .flatMap(each -> Trees.find(each, Expression.Text.class))
                         .anyMatch(each -> each.text().text().equalsIgnoreCase(column));
-    }
-
-    /** Returns the instance fields of a class, in their order. */
-    public List<KnownField> fields(String type) {
-        return module.instanceFields(type);
     }
 
     /** Whether a method may be the setter of one of some fields. */

@@ -21,7 +21,6 @@ import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
@@ -111,11 +110,6 @@ public final class TransactionModel {
 
     public KotlinExceptions kotlin() {
         return kotlin;
-    }
-
-    /** Takes note of the members of a file that the check has evaluated. */
-    public void evaluated(SourceFile file, List<MethodState> members) {
-        sql.evaluated(file, members);
     }
 
     /** Returns a sentence about the limit that has ended a proof for a member's statements on a claim table. */

@@ -76,7 +76,7 @@ public final class ReadColumns {
         }
         Map<String, String> found = new HashMap<>();
         type.stream()
-                .flatMap(each -> model.keyFields().fields(each).stream())
+                .flatMap(each -> model.module().instanceFields(each).stream())
                 .map(each -> each.field().name())
                 .forEach(name -> labels.stream()
                         .filter(label -> label.replace("_", "").equalsIgnoreCase(name.replace("_", "")))

@@ -51,7 +51,7 @@ public final class AfterCommit {
         Worklist<Position> pending = Worklist.of(Stream.concat(
                         events.listeners().stream()
                                 .filter(each -> !events.runsBeforeCommit(each) && joins(each))
-                                .map(AfterCommit::whole),
+                                .map(Position::of),
                         graph.inFilesWith("TransactionSynchronization").flatMap(this::synchronizations))
                 .toList());
         for (Position each : pending) {
@@ -61,7 +61,7 @@ public final class AfterCommit {
                             && graph.body(link.caller()).targets(link.call()).contains(link.callee()))
                     .filter(link -> joins(link.callee())
                             || spring.proxies().ofLink(link).mayBypass())
-                    .map(link -> whole(link.callee()))
+                    .map(link -> Position.of(link.callee()))
                     .forEach(pending::add);
         }
     }
@@ -127,9 +127,5 @@ public final class AfterCommit {
                         .filter(rules -> rules.propagation() == Propagation.REQUIRES_NEW
                                 || rules.propagation() == Propagation.NOT_SUPPORTED)
                         .isEmpty();
-    }
-
-    private static Position whole(Member member) {
-        return new Position(member, member.method().span());
     }
 }
