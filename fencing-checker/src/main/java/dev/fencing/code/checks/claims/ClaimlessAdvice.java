@@ -101,7 +101,7 @@ final class ClaimlessAdvice {
                 || (callers.stream().anyMatch(fenced::isJob) && origins.stream().anyMatch(this::isPosition))) {
             return Optional.of(Fix.of("Pass the epoch of the job's lease: " + JobAdvice.CURRENT_EPOCH + "."));
         }
-        Set<Member> reached = Worklist.closure(List.copyOf(callers), model::callees);
+        Set<Member> reached = model.links().below(callers);
         boolean hasClaim =
                 reached.stream().anyMatch(model::claims) || callers.stream().anyMatch(fenced::isJob);
         if (hasClaim) {

@@ -142,9 +142,7 @@ public final class FetchedClaimCheck {
 
     private boolean writes(MethodState body, Expression.Call call) {
         return body.executedBy(call).stream().anyMatch(each -> summaries.sql().areFenced(each.use()))
-                || Optional.ofNullable(body.calls().get(call))
-                        .filter(this::writesEntity)
-                        .isPresent()
+                || body.site(call).filter(this::writesEntity).isPresent()
                 || body.callees().of(call).filter(writesData).isPresent();
     }
 

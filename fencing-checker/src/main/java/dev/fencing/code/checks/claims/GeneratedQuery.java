@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DerivedQuery;
@@ -44,7 +43,7 @@ record GeneratedQuery(
 
     /** Returns the class of the objects that a library loads for a call. */
     static Optional<String> rowType(MethodState body, Expression.Call call) {
-        TypedBody typed = CallGraph.of(body.module()).body(body.types().member());
+        TypedBody typed = body.typed();
         StaticType result = typed.type(call).content();
         Optional<StaticType> stored = typed.stored(typed.type(typed.receiver(call)));
         boolean isOfDatabase = stored.isPresent()

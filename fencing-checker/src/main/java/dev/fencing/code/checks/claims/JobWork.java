@@ -210,7 +210,7 @@ final class JobWork {
                                     body.types().syntax().variable(target).isEmpty())
                             .isPresent();
         }
-        TypedBody typed = graph.body(body.types().member());
+        TypedBody typed = body.typed();
         Expression.Call call = body.types().syntax().asCall(code);
         String owner = code instanceof Expression.New created ? body.qualified(created.type()) : typed.owner(call);
         Optional<CallSite> site = body.site(code);
@@ -250,7 +250,7 @@ final class JobWork {
     }
 
     private List<Member> targets(MethodState body, Expression call) {
-        return graph.body(body.types().member()).targets(body.types().syntax().asCall(call));
+        return body.typed().targets(body.types().syntax().asCall(call));
     }
 
     private static boolean isCall(Expression code) {

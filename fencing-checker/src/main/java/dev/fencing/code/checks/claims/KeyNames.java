@@ -228,7 +228,7 @@ record KeyNames(MethodState body) {
     private KeyName ofCall(Expression.Call call) {
         BodySyntax syntax = body.types().syntax();
         CallGraph graph = CallGraph.of(body.module());
-        TypedBody typed = graph.body(body.types().member());
+        TypedBody typed = body.typed();
         KeyFunctions functions = new KeyFunctions(graph);
         String method = call.name();
         List<Expression> arguments = call.arguments();

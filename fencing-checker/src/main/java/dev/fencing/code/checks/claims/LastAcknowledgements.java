@@ -333,7 +333,7 @@ public final class LastAcknowledgements {
         Expression.Call runner = body.types().syntax().consumer(callback).orElse(null);
         if (runner == null) {
             return false;
-        } else if (!graph.body(body.types().member()).targets(runner).isEmpty()) {
+        } else if (!body.typed().targets(runner).isEmpty()) {
             return !passed.hasWorked()
                     && work.onlyRunsCallback(body, runner, callback)
                     && endsAfter(body, runner, passed);

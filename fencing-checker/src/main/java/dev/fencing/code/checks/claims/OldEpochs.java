@@ -1,7 +1,6 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.CallbackUse;
 import dev.fencing.code.library.Callbacks;
@@ -85,8 +84,7 @@ final class OldEpochs {
      */
     private void trace(OldRows.Run run, Expression value, boolean isEpoch) {
         Budget.spend(50);
-        TypedBody body =
-                CallGraph.of(run.body().module()).body(run.body().types().member());
+        TypedBody body = run.body().typed();
         BodySyntax syntax = body.syntax();
         if (!visited.add(new Visit(run.pathTo(value), value.getClass()))) {
             return;

@@ -86,7 +86,7 @@ final class OldRows {
     private void visit(Run run, boolean hasOuterTransaction) {
         MethodState body = run.body();
         CallGraph graph = CallGraph.of(body.module());
-        TypedBody typed = graph.body(body.types().member());
+        TypedBody typed = body.typed();
         boolean hasTransaction = hasOuterTransaction
                 || new DeclaredTransactions(graph).written(typed.member()).isPresent();
         if (typed.syntax().expressions().stream().anyMatch(each -> storesEpoch(body.module(), typed, each))) {

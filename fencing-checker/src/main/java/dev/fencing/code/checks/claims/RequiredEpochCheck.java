@@ -135,9 +135,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
     private boolean mayRun(MethodState body, Expression.Call call, Member method) {
         boolean mayBeOwn = body.callees().calledOn(call).isAny()
                 || mayBeElement(body, call, method.className())
-                || model.links().from(body.types().member()).stream()
-                        .anyMatch(link -> link.callee().equals(method)
-                                && link.call().span().equals(call.span()));
+                || model.calleesAt(body.types().member(), call).anyMatch(method::equals);
         return mayBeOwn
                 && !method.in().isSame(body.place().in())
                 && !method.method().isPrivate()

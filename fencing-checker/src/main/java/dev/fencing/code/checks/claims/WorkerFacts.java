@@ -313,13 +313,6 @@ public final class WorkerFacts {
 
     /** Returns the first method that passes a test on each way up from a member, which may be that member. */
     private List<Member> nearest(Member member, Predicate<Member> test) {
-        return Worklist.closure(
-                        List.of(member),
-                        next -> test.test(next)
-                                ? Stream.empty()
-                                : transactions.links().to(next).stream().map(Links.Link::caller))
-                .stream()
-                .filter(test)
-                .toList();
+        return transactions.callersUpTo(member, test).stream().filter(test).toList();
     }
 }

@@ -242,7 +242,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (!isNeeded) {
             return Optional.empty();
         }
-        return Worklist.closure(List.copyOf(model.links().above(Stream.of(member))), model::callees).stream()
+        return model.links().below(model.links().above(Stream.of(member))).stream()
                 .filter(each -> !each.isCompiled())
                 .filter(each -> model.claims(each)
                         || model.statementsIn(each).stream()
@@ -277,7 +277,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
             return gap;
         }
         Set<Member> below =
-                Worklist.closure(model.calleesAt(last.member(), last.at()).toList(), model::callees);
+                model.links().below(model.calleesAt(last.member(), last.at()).toList());
         Predicate<Site> isReported = site -> below.contains(site.member())
                 || (site.member().equals(last.member())
                         && site.at().equals(last.at().span()));
@@ -381,8 +381,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
             return own;
         }
 
-        Set<Member> below = Worklist.closure(
-                List.of(member), next -> model.callees(next).filter(each -> model.has(each, Effect.CHECKS_IN_WRITE)));
+        Set<Member> below = model.below(List.of(member), Effect.CHECKS_IN_WRITE);
         // Otherwise two methods that call each other would each leave the report to the other.
         below.removeAll(model.links().above(Stream.of(member)));
         return own.stream()
@@ -407,7 +406,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                                     && operands(member).mayMix(link.call()))
                             .map(Links.Link::callee)
                             .toList();
-            Worklist.closure(below, model::callees).stream()
+            model.links().below(below).stream()
                     .filter(model.effects()::checksInOwnWrite)
                     .forEach(writer -> model.statementsIn(writer).stream()
                             .flatMap(role -> role.checkedTable().stream())

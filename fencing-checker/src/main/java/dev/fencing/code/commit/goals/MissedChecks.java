@@ -1,6 +1,5 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
@@ -161,9 +160,7 @@ final class MissedChecks implements Goal, MissListener, GapListener {
 
     /** Returns the claim table in which a method or its callees check a claim with a locking query. */
     static Optional<TableName> lockedBy(TransactionModel model, Member method) {
-        return Worklist.closure(
-                        List.of(method), next -> model.callees(next).filter(each -> model.has(each, Effect.CHECKS)))
-                .stream()
+        return model.below(List.of(method), Effect.CHECKS).stream()
                 .flatMap(each -> model.statementsIn(each).stream())
                 .filter(StatementRole::readsClaims)
                 .flatMap(role -> role.check().stream())

@@ -1,6 +1,5 @@
 package dev.fencing.code.commit.goals;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.Position;
@@ -62,9 +61,7 @@ public final class WorkerFaults {
     public List<Fault> in(Member member) {
         return all(member).stream()
                 .filter(fault -> {
-                    Set<Member> below = Worklist.closure(
-                            List.of(member),
-                            next -> model.callees(next).filter(each -> model.has(each, Effect.CHECKS)));
+                    Set<Member> below = model.below(List.of(member), Effect.CHECKS);
                     below.removeAll(model.links().above(Stream.of(member)));
                     return below.stream()
                             .flatMap(each -> all(each).stream())
@@ -105,7 +102,7 @@ public final class WorkerFaults {
     /** Whether a claim method may start the work itself, before it has returned. */
     private boolean mayHandOver(Member claim) {
         return model.effects().reachesCheck(claim)
-                || Worklist.closure(List.of(claim), model::callees).stream().anyMatch(this::queuesItem);
+                || model.links().below(List.of(claim)).stream().anyMatch(this::queuesItem);
     }
 
     /** A caller with a transaction may still roll back, so the outermost one decides. */

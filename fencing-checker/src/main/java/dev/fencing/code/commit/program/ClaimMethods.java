@@ -1,6 +1,5 @@
 package dev.fencing.code.commit.program;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.JobCode;
@@ -162,13 +161,9 @@ public final class ClaimMethods {
     /** Returns the statements of the claim methods and their callees. */
     private List<StatementRole> statements() {
         if (statements == null) {
-            statements =
-                    Worklist.closure(
-                                    methods,
-                                    next -> model.callees(next).filter(each -> model.has(each, Effect.DATABASE)))
-                            .stream()
-                            .flatMap(each -> model.statementsIn(each).stream())
-                            .toList();
+            statements = model.below(methods, Effect.DATABASE).stream()
+                    .flatMap(each -> model.statementsIn(each).stream())
+                    .toList();
         }
         return statements;
     }

@@ -1,6 +1,5 @@
 package dev.fencing.code.commit.program;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.dataflow.EpochObjects;
 import dev.fencing.code.library.Containers;
@@ -59,7 +58,7 @@ record OverwrittenEpochs(TransactionModel model) {
         // In a transaction, the renewal may be the claim check of other writes.
         Collection<Member> code = callees.isEmpty() || model.mayBegin(member) ? List.of(member) : callees;
         return !model.mayBeInTransaction(member)
-                && Worklist.closure(code, model::callees).stream()
+                && model.links().below(code).stream()
                         .flatMap(each -> model.statementsIn(each).stream())
                         .allMatch(role -> role.has(StatementTrait.RENEWS)
                                 || (role.output() == ClaimOutput.FOUND_ROWS && !role.locksClaims()));

@@ -1,6 +1,5 @@
 package dev.fencing.code.commit.program;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.execution.EntryPoints;
@@ -98,7 +97,7 @@ public final class SkippedSources {
                 .flatMap(value -> body.syntax().sources().ends(value.at()).stream())
                 .flatMap(end -> end instanceof Expression.Call call ? body.reached(call).stream() : Stream.empty())
                 .toList();
-        return Worklist.closure(sources, model::callees).stream()
+        return model.links().below(sources).stream()
                 .filter(each -> skipped.contains(each.className()))
                 .anyMatch(each -> model.claims(each)
                         || (each.hasBody()

@@ -191,6 +191,11 @@ public final class TransactionModel {
         return links().from(caller).stream().map(Links.Link::callee);
     }
 
+    /** Returns some methods, and the callees with an effect that they lead to, the nearest first. */
+    public Set<Member> below(List<Member> methods, Effect effect) {
+        return Worklist.closure(methods, next -> callees(next).filter(each -> has(each, effect)));
+    }
+
     /**
      * Returns some methods and their callers, apart from those that only start them as listeners or on another thread.
      */
@@ -201,6 +206,15 @@ public final class TransactionModel {
                         .filter(link ->
                                 graph.body(link.caller()).targets(link.call()).contains(next))
                         .map(Links.Link::caller));
+    }
+
+    /** Returns a method and its callers, up to the nearest that pass a test. The nearest come first. */
+    public Set<Member> callersUpTo(Member member, Predicate<Member> isLast) {
+        return Worklist.closure(
+                List.of(member),
+                next -> isLast.test(next)
+                        ? Stream.empty()
+                        : links().to(next).stream().map(Links.Link::caller));
     }
 
     public Stream<Member> calleesAt(Member caller, Expression call) {
@@ -306,11 +320,7 @@ public final class TransactionModel {
     /** Returns the methods that may run in one transaction with a method, or that it calls. */
     public Set<Member> inTransactionOf(Member member) {
         Predicate<Member> begins = each -> each.hasBody() && mayBegin(each);
-        Set<Member> above = Worklist.closure(
-                List.of(member),
-                next -> begins.test(next)
-                        ? Stream.empty()
-                        : links().to(next).stream().map(Links.Link::caller));
+        Set<Member> above = callersUpTo(member, begins);
         return Worklist.closure(
                 above.stream()
                         .filter(each -> each.equals(member) || begins.test(each))
