@@ -98,6 +98,12 @@ public record EpochObjects(ProgramIndex module) {
                 : byType().markedFields().apply(type);
     }
 
+    /** Whether a field is among the {@link #epochFields} of the type that declares it. */
+    public boolean isEpoch(KnownField field) {
+        return epochFields(field.in().type().qualifiedName())
+                .contains(field.field().name());
+    }
+
     private List<String> fieldNames(String type, Predicate<KnownField> wanted) {
         return fields(type).filter(wanted).map(each -> each.field().name()).toList();
     }

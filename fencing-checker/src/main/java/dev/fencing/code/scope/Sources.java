@@ -6,7 +6,9 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -98,6 +100,14 @@ public record Sources(BodySyntax syntax) {
                                         ? each.value()
                                         : change))
                 .toList();
+    }
+
+    /** Returns the value that the text assigns last to a local variable before one of its uses. */
+    public Optional<Expression> lastAssigned(Expression name) {
+        return syntax.variable(name).stream()
+                .flatMap(variable -> assigned(variable).stream())
+                .filter(each -> each.span().end() <= name.span().start())
+                .max(Comparator.comparingInt(each -> each.span().end()));
     }
 
     private List<Expression> ofCall(Expression.Call call) {

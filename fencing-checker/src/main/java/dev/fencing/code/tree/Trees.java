@@ -315,4 +315,11 @@ public final class Trees {
     public static boolean isFunction(Expression code) {
         return code instanceof Expression.Lambda || code instanceof Expression.Reference;
     }
+
+    /** Whether it calls a method or a constructor, or refers to one. */
+    public static boolean isCall(Expression code) {
+        return code instanceof Expression.Call
+                || code instanceof Expression.New
+                || code instanceof Expression.Reference;
+    }
 }

@@ -222,6 +222,11 @@ public record StatementRole(
         return rowWrite.filter(each -> each.inserts() && !each.grants()).isPresent();
     }
 
+    /** Whether the statement gives a job to a worker. */
+    public boolean grantsClaim() {
+        return rowWrite.filter(RowWrite::grants).isPresent();
+    }
+
     public boolean isAssumedCheck() {
         return check.filter(Check::isAssumed).isPresent();
     }

@@ -148,9 +148,7 @@ final class ClaimlessAdvice {
     }
 
     private boolean runsClaim(Member member) {
-        return model.statementsIn(member).stream()
-                .anyMatch(role ->
-                        role.rowWrite().filter(StatementRole.RowWrite::grants).isPresent());
+        return model.statementsIn(member).stream().anyMatch(StatementRole::grantsClaim);
     }
 
     /** Returns what some values are made of, in their method and in its callers. */

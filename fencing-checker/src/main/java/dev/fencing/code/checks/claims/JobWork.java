@@ -87,7 +87,7 @@ final class JobWork {
 
     /** Whether a call runs a claim method, which may implement the method that it names. */
     boolean claims(MethodState body, Expression call) {
-        if (!isCall(call)) {
+        if (!Trees.isCall(call)) {
             return false;
         }
         List<Member> bodies =
@@ -179,7 +179,7 @@ final class JobWork {
 
     /** Whether a library's call only makes or binds the statement, or runs the callback that contains it. */
     private boolean prepares(MethodState body, Expression code, Expression statement) {
-        if (!isCall(code)
+        if (!Trees.isCall(code)
                 || !body.executedBy(code).isEmpty()
                 || !targets(body, code).isEmpty()) {
             return false;
@@ -203,7 +203,7 @@ final class JobWork {
         if (code instanceof Expression.Assignment assignment) {
             // A field may be an entity's, or tell other code that the job is done.
             return body.types().syntax().variable(assignment.target()).isEmpty();
-        } else if (!isCall(code)) {
+        } else if (!Trees.isCall(code)) {
             return code instanceof Expression.TooDeep
                     || Trees.changedBy(code)
                             .filter(target ->
@@ -251,11 +251,5 @@ final class JobWork {
 
     private List<Member> targets(MethodState body, Expression call) {
         return body.typed().targets(body.types().syntax().asCall(call));
-    }
-
-    private static boolean isCall(Expression code) {
-        return code instanceof Expression.Call
-                || code instanceof Expression.New
-                || code instanceof Expression.Reference;
     }
 }

@@ -100,9 +100,7 @@ public final class KnownWork {
             }
             for (Expression.Call call : body.syntax().calls()) {
                 if (code.span().contains(call.span()) && checks(body, call)) {
-                    body.targets(call)
-                            .forEach(each ->
-                                    pending.add(new Position(each, each.method().span())));
+                    body.targets(call).forEach(each -> pending.add(Position.of(each)));
                     if (body.targets(call).isEmpty()
                             && rolesOf(body, call).stream().anyMatch(StatementRole::isAssumedCheck)) {
                         doubts.add(AssumedSql.doubtAbout(new Position(code.member(), call.span())));

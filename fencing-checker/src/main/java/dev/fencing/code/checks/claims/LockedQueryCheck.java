@@ -13,12 +13,10 @@ import dev.fencing.code.summary.PassedConstants;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.sql.SqlText;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -73,8 +71,7 @@ public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {
     private void check(Member member, Span at, String query, WriteContext context, FileFindings findings) {
         SqlText locking =
                 SqlText.builder().appendAt(query + " FOR UPDATE", at.start()).build();
-        JavaPlace place = new JavaPlace(
-                new JavaPlace.Permission.None(), false, false, true, Bindings.unknown(), Optional.empty(), context);
+        JavaPlace place = RowStatementCheck.placeOf(false, false, context);
         queries.check(member.in().file().path(), declared.module().sql().parse(locking), place).findings().stream()
                 .filter(finding -> finding.order().isPresent())
                 .forEach(finding -> findings.add(findings.allowances(member), finding));

@@ -107,9 +107,7 @@ final class OldEpochs {
             (value instanceof Expression.Call getter ? body.returnedField(getter) : body.field(value))
                     .filter(field -> OldRows.isEpoch(run.body().module(), field))
                     .ifPresent(any -> trace(run, body.receiver(value), true));
-        } else if (value instanceof Expression.Call
-                || value instanceof Expression.New
-                || value instanceof Expression.Reference) {
+        } else if (Trees.isCall(value)) {
             ofCall(run, body, syntax.asCall(value), counts);
         } else if (value instanceof Expression.Lambda) {
             syntax.results(value).forEach(each -> trace(run, each, counts));
@@ -135,9 +133,7 @@ final class OldEpochs {
         LocalVariable variable = syntax.variable(name).orElseThrow();
         int position = body.member().positionOf(variable);
         // "job = reload(job)" replaces the old row.
-        Optional<Expression> last = syntax.sources().assigned(variable).stream()
-                .filter(each -> each.span().end() <= name.span().start())
-                .max(Comparator.comparingInt(each -> each.span().end()));
+        Optional<Expression> last = syntax.sources().lastAssigned(name);
         if (last.isEmpty() && position >= 0 && run.caller() != null && run.call() != null) {
             OldRows.Run caller = run.caller();
             run.call().arguments().stream().skip(position).limit(1).forEach(each -> trace(caller, each, isEpoch));

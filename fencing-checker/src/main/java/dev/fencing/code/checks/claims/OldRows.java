@@ -172,10 +172,7 @@ final class OldRows {
     }
 
     static boolean isEpoch(ProgramIndex module, KnownField field) {
-        return EpochTypes.of(module).isEpochColumn(field.field())
-                || new EpochObjects(module)
-                        .epochFields(field.in().type().qualifiedName())
-                        .contains(field.field().name());
+        return EpochTypes.of(module).isEpochColumn(field.field()) || new EpochObjects(module).isEpoch(field);
     }
 
     private static boolean storesEpoch(ProgramIndex module, TypedBody body, Expression code) {

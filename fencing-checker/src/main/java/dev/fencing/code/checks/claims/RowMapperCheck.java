@@ -186,7 +186,7 @@ record RowMapperCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, 
         if (body.module().hasSupertype(type, StatementApis::isRowMapper)) {
             body.module().hierarchyOf(type).flatMap(Known::methods).forEach(methods::add);
         }
-        if (at instanceof Expression.Call || at instanceof Expression.Reference || at instanceof Expression.New) {
+        if (Trees.isCall(at)) {
             typed.targetsWithBody(typed.syntax().asCall(at)).stream()
                     .filter(each -> !sendsSql(each))
                     .forEach(methods::add);

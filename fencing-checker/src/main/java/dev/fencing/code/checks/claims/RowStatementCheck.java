@@ -82,14 +82,7 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
         SqlText text = SqlText.builder().appendAt(statement.get(), at.start()).build();
         WriteContext passed =
                 PassedConstants.of(module).contextOf(method, declared.bound(method, text, Operation.Language.ENTITIES));
-        JavaPlace place = new JavaPlace(
-                new JavaPlace.Permission.None(),
-                false,
-                true,
-                true,
-                Bindings.unknown(),
-                Optional.empty(),
-                passed.with(List.of(), new SelectedFirst(passed.values())));
+        JavaPlace place = placeOf(false, true, passed.with(List.of(), new SelectedFirst(passed.values())));
         return queries.check(method.in().file().path(), module.sql().parse(text), place);
     }
 
@@ -116,17 +109,22 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
                 JobCode.of(module).hasClaim(member) ? Map.of() : new Roles(module).nonJobTables(member),
                 List.of(),
                 new OfHeldRow(statement.lock()));
-        JavaPlace place = new JavaPlace(
+        JavaPlace place = placeOf(statement.role() != RowStatement.Role.OTHER, true, context);
+        CheckResult result =
+                statement.namesEntity() ? queries.check(path, text, place) : sql.java(path, text, place, Notation.SQL);
+        return Results.map(result, RowStatementCheck::inJava);
+    }
+
+    /** Returns the place of a statement that stands for Java code, and so has neither a permission nor bindings. */
+    static JavaPlace placeOf(boolean claims, boolean moduleHasClaims, WriteContext context) {
+        return new JavaPlace(
                 new JavaPlace.Permission.None(),
-                statement.role() != RowStatement.Role.OTHER,
-                true,
+                claims,
+                moduleHasClaims,
                 true,
                 Bindings.unknown(),
                 Optional.empty(),
                 context);
-        CheckResult result =
-                statement.namesEntity() ? queries.check(path, text, place) : sql.java(path, text, place, Notation.SQL);
-        return Results.map(result, RowStatementCheck::inJava);
     }
 
     /** Added to a test that leaves the method, the AND of the usual fix would let more jobs pass. */

@@ -13,8 +13,6 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
@@ -63,7 +61,6 @@ public record FormerReports(ProgramIndex module) {
 
     /** Returns where a member gives a constructor or factory an epoch that is not the claim's. */
     private Stream<CallPaths.Write> makers(Member member) {
-        SourceFile file = member.in().file();
         return Budget.separately(() ->
                         new EpochResults(module).evaluate(member, Set.of()).body())
                 .stream()
@@ -74,10 +71,7 @@ public record FormerReports(ProgramIndex module) {
                 .map(MethodState.Handed::at)
                 .filter(member.method().span()::contains)
                 .distinct()
-                .map(at -> new Problem(Rule.EpochNotFromClaim, at, Optional.empty(), "", Optional.empty()).in(file))
-                .map(at -> CodeSummaries.of(CallGraph.of(module)).summarised(at, file))
-                .map(at -> new CallPaths.Place(member.className(), CodeSummaries.name(member), file.text(), at))
-                .map(place -> new CallPaths.Write("", place, Optional.empty(), List.of(place), List.of()));
+                .map(at -> new FormerPlaces(module).ofCode(Rule.EpochNotFromClaim, member, at));
     }
 
     /** The class of a row that a library has mapped may be unknown. */

@@ -20,7 +20,6 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,7 +67,7 @@ public record EpochOrigins(ProgramIndex module, SourceFile file) {
                 ends.add(field.map(KnownField::qualifiedName).orElseGet(() -> end(body, next, !fields.isEmpty())));
             } else {
                 // An object and the epoch that it holds are one origin.
-                field.filter(each -> !isEpoch(each))
+                field.filter(each -> !new EpochObjects(module).isEpoch(each))
                         .ifPresent(each -> fields.add(each.field().name()));
             }
         }
@@ -79,7 +78,8 @@ public record EpochOrigins(ProgramIndex module, SourceFile file) {
         BodySyntax syntax = body.syntax();
         Member member = use.member();
         Expression value = use.at();
-        Optional<Expression> assigned = lastAssigned(syntax, value);
+        // A variable that is assigned again holds another epoch from there on.
+        Optional<Expression> assigned = syntax.sources().lastAssigned(value);
         int parameter = CallGraph.of(module).parameter(use);
         Stream<Expression> sources;
         if (assigned.isPresent()) {
@@ -92,14 +92,6 @@ public record EpochOrigins(ProgramIndex module, SourceFile file) {
             sources = syntax.sources().operands(value).stream();
         }
         return sources.map(each -> new Mention(member, each));
-    }
-
-    /** A variable that is assigned again holds another epoch from there on. */
-    private static Optional<Expression> lastAssigned(BodySyntax syntax, Expression name) {
-        return syntax.variable(name).stream()
-                .flatMap(variable -> syntax.sources().assigned(variable).stream())
-                .filter(each -> each.span().end() <= name.span().start())
-                .max(Comparator.comparingInt(each -> each.span().end()));
     }
 
     private static Optional<KnownField> fieldOf(TypedBody body, Expression value) {
@@ -116,12 +108,6 @@ public record EpochOrigins(ProgramIndex module, SourceFile file) {
         return value instanceof Expression.Call call
                 && call.arguments().isEmpty()
                 && Names.simple(body.owner(call)).equals("Optional");
-    }
-
-    private boolean isEpoch(KnownField field) {
-        return new EpochObjects(module)
-                .epochFields(field.in().type().qualifiedName())
-                .contains(field.field().name());
     }
 
     private String end(TypedBody body, Mention end, boolean fieldIsRead) {

@@ -51,14 +51,8 @@ public final class OwnClaims {
         if (!countsClaims || state.on(statement.connection()).isEmpty()) {
             return false;
         }
-        boolean grantsClaim = statement.texts().size() == 1
-                && statement
-                        .texts()
-                        .get(0)
-                        .role()
-                        .rowWrite()
-                        .filter(StatementRole.RowWrite::grants)
-                        .isPresent();
+        boolean grantsClaim =
+                statement.texts().size() == 1 && statement.texts().get(0).role().grantsClaim();
         return grantsClaim && statement.belongsToClaim() && hasNoEarlierClaim();
     }
 

@@ -244,10 +244,8 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         }
         return model.links().below(model.links().above(Stream.of(member))).stream()
                 .filter(each -> !each.isCompiled())
-                .filter(each -> model.claims(each)
-                        || model.statementsIn(each).stream()
-                                .flatMap(role -> role.rowWrite().stream())
-                                .anyMatch(StatementRole.RowWrite::grants))
+                .filter(each ->
+                        model.claims(each) || model.statementsIn(each).stream().anyMatch(StatementRole::grantsClaim))
                 .findFirst();
     }
 

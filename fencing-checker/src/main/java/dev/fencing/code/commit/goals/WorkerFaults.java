@@ -224,7 +224,7 @@ public final class WorkerFaults {
     }
 
     private Stream<Fault> limit(Member member, String question) {
-        Position whole = new Position(member, member.method().span());
+        Position whole = Position.of(member);
         return Stream.of(new Fault(
                 Rule.UnverifiableEpoch,
                 whole,

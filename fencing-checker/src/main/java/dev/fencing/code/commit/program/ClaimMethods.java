@@ -181,8 +181,7 @@ public final class ClaimMethods {
                                 .add(link.call().span())));
         return callsByVariable.values().stream().anyMatch(calls -> calls.size() > 1)
                 || model.statementsIn(member).stream()
-                                .flatMap(each -> each.rowWrite().stream())
-                                .filter(StatementRole.RowWrite::grants)
+                                .filter(StatementRole::grantsClaim)
                                 .count()
                         > 1;
     }

@@ -83,13 +83,11 @@ record OverwrittenEpochs(TransactionModel model) {
         for (Expression part : Sources.ends(key.at(), each -> parts(body, each))) {
             Optional<KnownField> field =
                     part instanceof Expression.Call call ? body.returnedField(call) : body.field(part);
-            boolean isEpoch = field.filter(each -> new EpochObjects(model.module())
-                                    .epochFields(each.in().type().qualifiedName())
-                                    .contains(each.field().name()))
-                            .isPresent()
-                    || model.callee(key.member())
-                            .epochs()
-                            .contains(model.graph().parameter(new Mention(key.member(), part)));
+            boolean isEpoch =
+                    field.filter(new EpochObjects(model.module())::isEpoch).isPresent()
+                            || model.callee(key.member())
+                                    .epochs()
+                                    .contains(model.graph().parameter(new Mention(key.member(), part)));
             if (isEpoch
                     || model.types().holdsClaims(body.type(part))
                     || (part instanceof Expression.Call && field.isEmpty())) {

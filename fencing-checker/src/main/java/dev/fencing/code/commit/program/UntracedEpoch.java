@@ -200,9 +200,7 @@ public final class UntracedEpoch {
             ofField(step, body, field.get());
         } else if (value instanceof Expression.Name) {
             ofVariable(step, body);
-        } else if (value instanceof Expression.Call
-                || value instanceof Expression.New
-                || value instanceof Expression.Reference) {
+        } else if (Trees.isCall(value)) {
             ofCall(step, body, body.syntax().asCall(value));
         } else if (value instanceof Expression.Element element) {
             pending.add(step.to(element.array()));
@@ -441,10 +439,7 @@ public final class UntracedEpoch {
         if (targets.stream().anyMatch(model::claims)
                 || (isStatement
                         && model.sql().of(body, call, List.of()).stream()
-                                .anyMatch(each -> each.role()
-                                        .rowWrite()
-                                        .filter(StatementRole.RowWrite::grants)
-                                        .isPresent()))) {
+                                .anyMatch(each -> each.role().grantsClaim()))) {
             isRefuted |= step.isRaised();
             isMarked |= step.field().isEmpty();
             end(step);

@@ -474,8 +474,7 @@ public final class ExecutedSql {
 
     StatementRole roleIn(Member member, ParsedSql text, SqlUse use, boolean isLocked) {
         StatementRole role = role(text, use, isLocked);
-        boolean isKnown = role.rowWrite().filter(StatementRole.RowWrite::grants).isPresent()
-                || role.checkedTable().isPresent();
+        boolean isKnown = role.grantsClaim() || role.checkedTable().isPresent();
         return role.check().isPresent()
                         || !role.locksClaims()
                         || isKnown
