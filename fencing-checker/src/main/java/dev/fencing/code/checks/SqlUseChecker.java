@@ -119,7 +119,7 @@ final class SqlUseChecker {
     private boolean isOfInheritingMapper(MethodState body, SqlUse use) {
         return use.generated().isPresent()
                 && ImplicitWrites.table(use).isEmpty()
-                && body.types().syntax().calls().stream()
+                && body.syntax().calls().stream()
                         .anyMatch(call -> call.span().equals(use.at())
                                 && new InheritedWrites(module).isLeftToCallers(body, call));
     }

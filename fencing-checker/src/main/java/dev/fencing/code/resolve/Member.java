@@ -83,6 +83,11 @@ public record Member(Known in, Method method, Optional<Field> field) {
         return method.body().isPresent();
     }
 
+    /** Whether it has a body in the sources, and not only in a class file. */
+    public boolean hasSourceBody() {
+        return hasBody() && !isCompiled();
+    }
+
     /** Whether it is a constructor, or an initializer of a field or class. */
     public boolean isConstructor() {
         return method.name().equals(BodySyntax.CONSTRUCTOR);

@@ -9,6 +9,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
@@ -318,6 +319,10 @@ public final class MethodState {
 
     public TypedBody typed() {
         return CallGraph.of(module).body(types().member());
+    }
+
+    public BodySyntax syntax() {
+        return types().syntax();
     }
 
     public Set<Handed> handed() {

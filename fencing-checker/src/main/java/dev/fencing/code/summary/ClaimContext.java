@@ -39,6 +39,11 @@ public final class ClaimContext {
                         (name, ordinal) -> values.boundTo(use, name, ordinal)));
     }
 
+    /** The same where nothing else is known about the statement. */
+    public static WriteContext of(MethodState body, SqlUse use) {
+        return of(body, use, WriteContext.NONE);
+    }
+
     /** The same for a method that has no body, and so binds no values itself. */
     public static WriteContext configured(
             ProgramIndex module, Known in, Optional<Method> method, WriteContext context) {

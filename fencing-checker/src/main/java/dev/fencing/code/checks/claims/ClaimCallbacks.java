@@ -41,7 +41,7 @@ record ClaimCallbacks(WonClaims method) {
         } else if (callback instanceof Expression.Reference reference && Containers.stores(reference.name())) {
             return List.of(store(reference.target(), path.settled(), path));
         }
-        return method.step(method.body().types().syntax().asCall(callback), path)
+        return method.step(method.body().syntax().asCall(callback), path)
                 .orElseGet(
                         () -> List.of(path.giving(method.property(callback, Trees.methodOf(callback), path.value()))));
     }
@@ -152,7 +152,6 @@ record ClaimCallbacks(WonClaims method) {
         boolean claims = method.claimIn(callback.span()).isPresent();
         ClaimValue all = path.value();
         boolean isStream = method.body()
-                .types()
                 .syntax()
                 .pipeline(call)
                 .anyMatch(stage -> stage.name().equals("stream"));

@@ -209,11 +209,10 @@ final class ClaimResultCheck {
             facts.assumeCount(claim.call());
         }
         ResultAnalysis analysis = ResultAnalysis.of(body.code().get(0), facts);
-        boolean repeated = body.types()
-                        .syntax()
+        boolean repeated = body.syntax()
                         .nodes(Statement.Loop.class)
                         .anyMatch(loop -> loop.span().contains(at))
-                || body.types().syntax().enclosingClosure(claim.call()).isPresent();
+                || body.syntax().enclosingClosure(claim.call()).isPresent();
         if (analysis.defects().stream()
                 .anyMatch(defect -> defect.kind() == ResultAnalysis.Kind.IGNORED
                         && defect.at().equals(at))) {

@@ -143,7 +143,7 @@ final class ClaimSteps {
     }
 
     private void addSteps(MethodState body, Expression code, LockedValues values, Steps found) {
-        Expression.Call call = body.types().syntax().asCall(code);
+        Expression.Call call = body.syntax().asCall(code);
         KeyNames names = new KeyNames(body);
         List<SqlUse> uses = new ClaimValues(body).executedBy(code);
         int reads = found.reads().size();
@@ -153,7 +153,7 @@ final class ClaimSteps {
                 .filter(use -> use.language() == Operation.Language.ENTITIES)
                 .toList();
         for (SqlUse use : uses.isEmpty() ? typedQueries : uses) {
-            WriteContext context = ClaimContext.of(body, use, WriteContext.NONE);
+            WriteContext context = ClaimContext.of(body, use);
             addStatement(
                     call,
                     use,

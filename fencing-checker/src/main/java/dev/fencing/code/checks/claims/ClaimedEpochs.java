@@ -67,7 +67,7 @@ record ClaimedEpochs(
     /** Returns the expressions whose value is the stored epoch, provided that the claim has changed its row. */
     Set<Span> computed() {
         Stream<Expression> sums =
-                body.types().syntax().expressions().stream().filter(Expression.Concatenation.class::isInstance);
+                body.syntax().expressions().stream().filter(Expression.Concatenation.class::isInstance);
         Stream<Expression> passed = body.passed().stream().flatMap(each -> values.argumentAt(each.at()).stream());
         return Stream.of(results().stream(), sums, passed)
                 .flatMap(each -> each)
@@ -86,7 +86,7 @@ record ClaimedEpochs(
     private List<Expression> results() {
         Method method = body.place().method().orElseThrow();
         return givesEpoch() || Set.of("int", "Integer").contains(method.result())
-                ? body.types().syntax().results(method).stream()
+                ? body.syntax().results(method).stream()
                         .flatMap(each -> alternatives(each, new HashSet<>()))
                         .toList()
                 : List.of();
@@ -94,8 +94,7 @@ record ClaimedEpochs(
 
     /** Before the claim has run, its epoch may only be stored in an object. */
     private boolean isResult(Expression argument) {
-        return body.types()
-                        .syntax()
+        return body.syntax()
                         .nodes(Expression.New.class)
                         .flatMap(created -> created.arguments().stream())
                         .anyMatch(each -> each.span().equals(argument.span()))
@@ -110,7 +109,7 @@ record ClaimedEpochs(
             return Stream.empty();
         }
         List<Expression> inner = List.of();
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         if (syntax.variable(result).isEmpty() && !syntax.sources().of(result).isEmpty()) {
             inner = syntax.sources().of(result);
         } else if (result instanceof Expression.Call call

@@ -18,7 +18,6 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -102,7 +101,7 @@ record DroppedAnswers(
     }
 
     private boolean isTestedForNull(Expression call) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         SourceFile file = body.place().in().file();
         return syntax.withUses(call)
                 .anyMatch(use -> (file.isKotlin()
@@ -149,13 +148,13 @@ record DroppedAnswers(
                 (statements, text, context) -> List.of(statements.endsPassedClaim(text, context));
         Stream<Boolean> own = body.executedBy(call).stream()
                 .filter(each -> each.outcome() == Operation.Outcome.COUNT)
-                .flatMap(each -> steps.in(each.use(), ClaimContext.of(body, each.use(), WriteContext.NONE), seen));
+                .flatMap(each -> steps.in(each.use(), ClaimContext.of(body, each.use()), seen));
         Stream<Boolean> ofCallee = ClaimSteps.callee(body, call).stream()
                 .flatMap(callee -> declared.uses(callee).stream()
                         .flatMap(use -> steps.in(
                                 use,
                                 ClaimSteps.contextOf(body, callee, use),
-                                callee.answers() || body.types().syntax().isUsed(call) ? passed : seen)));
+                                callee.answers() || body.syntax().isUsed(call) ? passed : seen)));
         return Stream.concat(own, ofCallee).anyMatch(reaps -> reaps);
     }
 

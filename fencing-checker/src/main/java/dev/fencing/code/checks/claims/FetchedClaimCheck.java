@@ -82,14 +82,14 @@ public final class FetchedClaimCheck {
         }
         // A callee that fetches the claim for its own write is judged by itself.
         if (fetch.isPresented()
-                && body.types().syntax().calls().stream()
+                && body.syntax().calls().stream()
                         .anyMatch(each -> each.span().equals(fetch.at()) && writes(body, each))) {
             return false;
         }
         // Beside a claim of the method's own, the fetched one answers only for the writes that it is passed to.
         boolean isOnlyClaim =
                 all.presentedIn(member, each -> !taint.reaches(each)).findAny().isEmpty();
-        return body.types().syntax().calls().stream()
+        return body.syntax().calls().stream()
                 .filter(call -> !fetch.at().contains(call.span()))
                 .filter(call -> isOnlyClaim || presented.stream().anyMatch(call.span()::contains))
                 .filter(call -> values(body, call).anyMatch(each -> isEarlier(body, each, fetch.at(), taint)))
@@ -98,7 +98,7 @@ public final class FetchedClaimCheck {
 
     /** Returns the parts of what a call passes or binds. */
     private Stream<Expression> values(MethodState body, Expression.Call call) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         List<Span> bound = body.executedBy(call).stream()
                 .flatMap(each -> each.use().allBound(module.sql()))
                 .map(SqlUse.Bound::at)
@@ -111,7 +111,7 @@ public final class FetchedClaimCheck {
 
     /** The key, a constant and a connection say nothing about the job's data. */
     private static boolean isEarlier(MethodState body, Expression value, Span fetch, Taint taint) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         if (fetch.contains(value.span())
                 || taint.reaches(value.span())
                 || Libraries.ALL.accessesDatabase(body.types().type(value).name())) {

@@ -47,7 +47,7 @@ record GeneratedQuery(
         StaticType result = typed.type(call).content();
         Optional<StaticType> stored = typed.stored(typed.type(typed.receiver(call)));
         boolean isOfDatabase = stored.isPresent()
-                || typed.targets(call).stream().anyMatch(each -> !each.hasBody() || each.isCompiled())
+                || typed.targets(call).stream().anyMatch(each -> !each.hasSourceBody())
                 || Libraries.ALL.accessesDatabase(typed.owner(call))
                 || body.module().withSupertypes(typed.owner(call)).stream()
                         .anyMatch(type -> ManagedEntities.isFinder(type, call.name()));
@@ -87,7 +87,7 @@ record GeneratedQuery(
     }
 
     private static GeneratedQuery of(MethodState body, Expression.Call call, ClaimTable table) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         List<Expression.Call> steps = Stream.concat(Stream.of(syntax.lastOfChain(call)), call.arguments().stream())
                 .flatMap(syntax::chain)
                 .filter(Expression.Call.class::isInstance)
@@ -133,7 +133,7 @@ record GeneratedQuery(
                 || (table.declaredKey().isEmpty()
                         && !KeyNames.isCollection(body.types().type(call).name()));
         List<String> names = values.stream()
-                .flatMap(each -> body.types().syntax().initialValue(each).orElse(each) instanceof Expression.New id
+                .flatMap(each -> body.syntax().initialValue(each).orElse(each) instanceof Expression.New id
                         ? Stream.concat(Stream.of(each), id.arguments().stream())
                         : Stream.of(each))
                 .map(new KeyNames(body)::of)

@@ -72,9 +72,7 @@ public final class JobChanges {
     }
 
     private Map<Span, HeldRows.Change> in(Member member) {
-        return jobs.isEmpty() || member.isCompiled() || !member.hasBody()
-                ? Map.of()
-                : changes.computeIfAbsent(member, this::find);
+        return jobs.isEmpty() || !member.hasSourceBody() ? Map.of() : changes.computeIfAbsent(member, this::find);
     }
 
     private Map<Span, HeldRows.Change> find(Member member) {

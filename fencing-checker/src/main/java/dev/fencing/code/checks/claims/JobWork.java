@@ -118,7 +118,7 @@ final class JobWork {
 
     private boolean onlyRuns(MethodState helper, int position) {
         Member member = helper.types().member();
-        List<Expression.Call> runs = helper.types().syntax().calls().stream()
+        List<Expression.Call> runs = helper.syntax().calls().stream()
                 .filter(call -> call.receiver()
                         .filter(each -> position >= 0 && graph.parameter(new Mention(member, each)) == position)
                         .isPresent())
@@ -184,7 +184,7 @@ final class JobWork {
                 || !targets(body, code).isEmpty()) {
             return false;
         }
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         Expression.Call call = syntax.asCall(code);
         boolean isInChain = syntax.chain(statement).anyMatch(each -> each.span().equals(code.span()));
         boolean binds =
@@ -202,16 +202,15 @@ final class JobWork {
         Budget.spend(10);
         if (code instanceof Expression.Assignment assignment) {
             // A field may be an entity's, or tell other code that the job is done.
-            return body.types().syntax().variable(assignment.target()).isEmpty();
+            return body.syntax().variable(assignment.target()).isEmpty();
         } else if (!Trees.isCall(code)) {
             return code instanceof Expression.TooDeep
                     || Trees.changedBy(code)
-                            .filter(target ->
-                                    body.types().syntax().variable(target).isEmpty())
+                            .filter(target -> body.syntax().variable(target).isEmpty())
                             .isPresent();
         }
         TypedBody typed = body.typed();
-        Expression.Call call = body.types().syntax().asCall(code);
+        Expression.Call call = body.syntax().asCall(code);
         String owner = code instanceof Expression.New created ? body.qualified(created.type()) : typed.owner(call);
         Optional<CallSite> site = body.site(code);
         if (site.filter(CallSite::logs).isPresent()) {
@@ -250,6 +249,6 @@ final class JobWork {
     }
 
     private List<Member> targets(MethodState body, Expression call) {
-        return body.typed().targets(body.types().syntax().asCall(call));
+        return body.typed().targets(body.syntax().asCall(call));
     }
 }

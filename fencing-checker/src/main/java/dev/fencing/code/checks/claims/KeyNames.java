@@ -43,7 +43,7 @@ record KeyNames(MethodState body) {
     }
 
     private KeyName name(Expression value) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         List<Expression> same = syntax.sources().operands(value);
         Optional<LocalVariable> variable = syntax.variable(value);
         if (same.size() == 1) {
@@ -75,7 +75,7 @@ record KeyNames(MethodState body) {
     }
 
     private KeyName ofArgument(Expression.Call call, int position) {
-        if (body.types().syntax().isReference(call)) {
+        if (body.syntax().isReference(call)) {
             return referenceInput(call);
         }
         return position < call.arguments().size() ? of(call.arguments().get(position)) : KeyName.UNKNOWN;
@@ -86,8 +86,7 @@ record KeyNames(MethodState body) {
      * the one from which its batch is filled.
      */
     RowKeys withList(Expression.Call call, RowKeys keys) {
-        List<Statement.Loop> filling = body.types()
-                .syntax()
+        List<Statement.Loop> filling = body.syntax()
                 .nodes(Statement.Loop.class)
                 .filter(loop -> call.name().matches("execute.*Batch")
                         && Trees.find(loop, Expression.Call.class).anyMatch(each -> addsTo(call, each)))
@@ -139,7 +138,7 @@ record KeyNames(MethodState body) {
 
     /** Returns the variables that have no element besides those from which the named keys were taken. */
     Stream<String> variablesBehind(KeyName keys) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return syntax.variables().stream()
                 .flatMap(each -> syntax.uses(each.declaration()).stream())
                 .filter(use -> keys.covers(of(use)))
@@ -182,7 +181,7 @@ record KeyNames(MethodState body) {
     }
 
     private KeyName ofVariable(Expression use, LocalVariable variable) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         long changes = syntax.uses(variable.declaration()).stream()
                 .filter(each -> each.span().end() <= use.span().start()
                         && syntax.change(each).isPresent())
@@ -205,8 +204,7 @@ record KeyNames(MethodState body) {
     }
 
     private KeyName referenceInput(Expression.Call call) {
-        return body.types()
-                .syntax()
+        return body.syntax()
                 .nodes(Expression.Reference.class)
                 .filter(each -> each.span().equals(call.span()))
                 .findFirst()
@@ -217,7 +215,7 @@ record KeyNames(MethodState body) {
 
     /** Returns the collection whose elements a callback receives. */
     private Optional<Expression> input(Expression callback) {
-        return body.types().syntax().consumer(callback).flatMap(call -> {
+        return body.syntax().consumer(callback).flatMap(call -> {
             if (QueryResults.bindsEach(call.name()) && call.arguments().size() == 4) {
                 return Optional.of(call.arguments().get(1));
             }
@@ -226,7 +224,7 @@ record KeyNames(MethodState body) {
     }
 
     private KeyName ofCall(Expression.Call call) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         CallGraph graph = CallGraph.of(body.module());
         TypedBody typed = body.typed();
         KeyFunctions functions = new KeyFunctions(graph);

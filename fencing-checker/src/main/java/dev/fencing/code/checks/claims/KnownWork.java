@@ -216,8 +216,7 @@ public final class KnownWork {
     private Optional<String> resultAfterCheck(TypedBody caller, Expression.Call call) {
         List<Member> targets = caller.targets(call);
         if (targets.size() != 1
-                || !targets.get(0).hasBody()
-                || targets.get(0).isCompiled()
+                || !targets.get(0).hasSourceBody()
                 || call.arguments().stream().anyMatch(Trees::isFunction)) {
             return Optional.empty();
         }

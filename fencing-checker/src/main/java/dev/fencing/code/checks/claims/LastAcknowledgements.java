@@ -102,7 +102,7 @@ public final class LastAcknowledgements {
         if (!EpochTypes.of(body.module()).hasTickets() || body.place().method().isEmpty()) {
             return false;
         }
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         Stream<Span> loops = syntax.nodes(Statement.Loop.class)
                 .filter(loop -> loop.over()
                         .filter(over -> checksEach(body, over, loop.body().span()))
@@ -156,8 +156,7 @@ public final class LastAcknowledgements {
             if (in == null || mayHaveWorkAround(in, each)) {
                 return true;
             }
-            if (in.types()
-                    .syntax()
+            if (in.syntax()
                     .nodes(Statement.Loop.class)
                     .noneMatch(loop -> loop.over().isPresent()
                             && loop.body().span().contains(each.at().span()))) {
@@ -173,7 +172,7 @@ public final class LastAcknowledgements {
             return true;
         }
         Optional<Expression> call = callAt(body, site.at().span());
-        if (call.isEmpty() || body.types().syntax().enclosingClosure(call.get()).isPresent()) {
+        if (call.isEmpty() || body.syntax().enclosingClosure(call.get()).isPresent()) {
             // What follows a callback, or a call that was not evaluated, is unknown.
             return true;
         }
@@ -182,7 +181,7 @@ public final class LastAcknowledgements {
 
     /** Whether work follows a call in its iteration, callback or method. */
     boolean hasWorkInIteration(MethodState body, Expression call) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         Statement iteration = Stream.concat(
                         syntax.nodes(Statement.Loop.class).map(Statement.Loop::body),
                         syntax.nodes(Expression.Lambda.class).map(Expression.Lambda::body))
@@ -225,7 +224,7 @@ public final class LastAcknowledgements {
         if (call instanceof Expression.Reference) {
             return endsAfterCallback(body, call, inside.withUnknownResult());
         }
-        Optional<Expression> closure = body.types().syntax().enclosingClosure(call);
+        Optional<Expression> closure = body.syntax().enclosingClosure(call);
         if (closure.isPresent() && !(closure.get() instanceof Expression.Lambda)) {
             return false;
         }
@@ -234,7 +233,7 @@ public final class LastAcknowledgements {
                 ? lambda.body()
                 : body.code().get(0);
         FollowingCode.Found found = new FollowingCode(
-                        body.types().syntax(), call, loop -> isOverJobs(body, loop, call, inside), work.throwing(body))
+                        body.syntax(), call, loop -> isOverJobs(body, loop, call, inside), work.throwing(body))
                 .in(code, inside.mayReturn(), inside.mayThrow(), inside.result());
         List<Statement> following = found.statements();
         if (following.stream().anyMatch(each -> each.span().contains(call.span()) || work.isIn(body, each, call))) {
@@ -273,7 +272,7 @@ public final class LastAcknowledgements {
                 || body.claimLoops().contains(loop.span())
                 || claimsItself(body, loop.body(), call)
                 || claimsInCondition(body, loop, call);
-        return hasOwnClaim && !carriesValues(body.types().syntax(), loop);
+        return hasOwnClaim && !carriesValues(body.syntax(), loop);
     }
 
     /** Whether one iteration leaves a value of its own in an outer variable, and another may read it. */
@@ -307,7 +306,7 @@ public final class LastAcknowledgements {
                 .filter(claim ->
                         claims.contains(claim.call().span()) && !claim.tickets().isEmpty())
                 .flatMap(claim -> claim.call().arguments().stream())
-                .flatMap(argument -> body.types().syntax().initialValue(argument).stream())
+                .flatMap(argument -> body.syntax().initialValue(argument).stream())
                 .map(Expression::span);
         return !claims.isEmpty()
                 && new Taint(
@@ -319,7 +318,7 @@ public final class LastAcknowledgements {
 
     /** The same for {@code while ((job = claim()) != null)}. */
     private boolean claimsInCondition(MethodState body, Statement.Loop loop, Expression call) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         Set<String> jobs = loop.condition().stream()
                 .flatMap(condition -> Trees.find(condition, Expression.Assignment.class))
                 .filter(each -> work.claims(body, each.value()))
@@ -330,7 +329,7 @@ public final class LastAcknowledgements {
     }
 
     private boolean endsAfterCallback(MethodState body, Expression callback, Passed passed) {
-        Expression.Call runner = body.types().syntax().consumer(callback).orElse(null);
+        Expression.Call runner = body.syntax().consumer(callback).orElse(null);
         if (runner == null) {
             return false;
         } else if (!body.typed().targets(runner).isEmpty()) {

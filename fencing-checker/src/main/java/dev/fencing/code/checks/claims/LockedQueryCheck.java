@@ -51,16 +51,12 @@ public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {
                     .member()
                     .filter(any -> !body.place().claims())
                     .ifPresent(member -> body.callsInOrder().stream()
-                            .filter(call -> !body.executedBy(call).isEmpty()
-                                    && LockedQueries.isLocked(body.types().syntax(), call))
+                            .filter(call ->
+                                    !body.executedBy(call).isEmpty() && LockedQueries.isLocked(body.syntax(), call))
                             .flatMap(call -> body.executedBy(call).stream().map(MethodState.Execution::use))
                             .forEach(use -> texts(use)
-                                    .forEach(text -> check(
-                                            member,
-                                            use.at(),
-                                            text,
-                                            ClaimContext.of(body, use, WriteContext.NONE),
-                                            findings))));
+                                    .forEach(text ->
+                                            check(member, use.at(), text, ClaimContext.of(body, use), findings))));
         }
     }
 

@@ -62,7 +62,7 @@ final class OldEpochs {
                 || (claim.keys().table().hasTicket() && claim.tickets().isEmpty())) {
             return;
         }
-        body.types().syntax().results(method.method()).forEach(each -> search.trace(run, each, false));
+        body.syntax().results(method.method()).forEach(each -> search.trace(run, each, false));
         String value = claim.keys().table().hasTicket() ? "ticket" : "epoch";
         search.found.entrySet().stream()
                 .limit(1)
@@ -119,7 +119,7 @@ final class OldEpochs {
                                 .isPresent())) {
             OldRows.Run caller = run.caller();
             // The input of a method reference is its receiver.
-            (caller.body().types().syntax().isReference(run.call())
+            (caller.body().syntax().isReference(run.call())
                             ? run.call().arguments().stream()
                             : run.call().receiver().stream())
                     .forEach(each -> trace(caller, each, true));
@@ -171,7 +171,6 @@ final class OldEpochs {
         } else if (!body.targets(call).isEmpty()) {
             rows.callees(run, call)
                     .forEach(callee -> callee.body()
-                            .types()
                             .syntax()
                             .results(callee.body().types().member().method())
                             .forEach(each -> trace(callee, each, isEpoch)));

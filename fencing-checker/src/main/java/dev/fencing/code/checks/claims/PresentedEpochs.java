@@ -91,7 +91,7 @@ public final class PresentedEpochs {
         if (!(passed.source() instanceof Provenance.Other)) {
             return false;
         }
-        return body.types().syntax().calls().stream()
+        return body.syntax().calls().stream()
                 .filter(call -> call.name().equals(passed.to()))
                 .anyMatch(call -> onlyReapsWith(body, call, passed.at()));
     }
@@ -113,8 +113,7 @@ public final class PresentedEpochs {
                         .map(each -> new EpochResults(module)
                                 .evaluate(each, Set.of(position))
                                 .body())
-                        .allMatch(body -> body.uses().stream()
-                                .anyMatch(use -> reaps(use, ClaimContext.of(body, use, WriteContext.NONE))));
+                        .allMatch(body -> body.uses().stream().anyMatch(use -> reaps(use, ClaimContext.of(body, use))));
     }
 
     private boolean reaps(SqlUse use, WriteContext context) {
@@ -134,7 +133,7 @@ public final class PresentedEpochs {
         if (!(made.source() instanceof Provenance.Other epoch) || !EpochCheck.makesObjectOfOtherModule(body, made)) {
             return Stream.of(made);
         }
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         List<MethodState.Passed> found = new ArrayList<>();
         for (Expression.Call call : syntax.calls()) {
             for (Expression argument : call.arguments()) {
@@ -292,12 +291,10 @@ public final class PresentedEpochs {
                 .filter(each -> EpochResults.isGiven(each.source()) && presents(each.to(), each.position()))
                 .map(MethodState.Handed::at);
         Stream<Span> bound = body.uses().stream()
-                .flatMap(use -> (isPlain
-                                ? boundAsEpoch(use, ClaimContext.of(body, use, WriteContext.NONE))
-                                : bound(use))
+                .flatMap(use -> (isPlain ? boundAsEpoch(use, ClaimContext.of(body, use)) : bound(use))
                         .filter(each -> EpochResults.isGiven(each.source())
-                                && isFence(use, ClaimContext.of(body, use, WriteContext.NONE))
-                                && !reaps(use, ClaimContext.of(body, use, WriteContext.NONE))))
+                                && isFence(use, ClaimContext.of(body, use))
+                                && !reaps(use, ClaimContext.of(body, use))))
                 .map(SqlUse.Bound::at);
         Stream<Span> required = body.requiredEpochs().stream()
                 .filter(each -> EpochResults.isGiven(each.source())

@@ -63,7 +63,7 @@ record ReadBackRows(MethodState body, ClaimSteps steps, List<ClaimSteps.Claim> c
 
     /** Whether the keys come from a stream or variable that has only won ones, as in {@code findAllById(won)}. */
     private boolean selectsWonKeys(ClaimSteps.Read read, ClaimPath path) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         if (syntax.isReference(read.call())
                 && path.value().is(Plain.WON)
                 && read.keys().selectsOneRow()) {
@@ -83,8 +83,7 @@ record ReadBackRows(MethodState body, ClaimSteps steps, List<ClaimSteps.Claim> c
      * them.
      */
     private boolean selectsUntriedKeys(ClaimSteps.Read read, ClaimPath path) {
-        return body.types()
-                .syntax()
+        return body.syntax()
                 .nodes(Statement.Loop.class)
                 .filter(loop -> read.keys().isList()
                         || !loop.span().contains(read.call().span()))
@@ -128,7 +127,7 @@ record ReadBackRows(MethodState body, ClaimSteps steps, List<ClaimSteps.Claim> c
 
     /** Whether a loop or callback contains the claim, but not the query. */
     private boolean repeatsWithout(ClaimSteps.Claim claim, ClaimSteps.Read read) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return Stream.concat(
                         syntax.nodes(Statement.Loop.class).map(Statement::span),
                         syntax.enclosingClosures(claim.call()).map(Expression::span))

@@ -101,7 +101,7 @@ public final class RepeatedKeyCheck {
                             if (use.generated().isPresent()) {
                                 places.at(use.at()).ifPresent(call -> checkGenerated(call, findings));
                             } else {
-                                checkStatement(member, use, ClaimContext.of(body, use, WriteContext.NONE), findings);
+                                checkStatement(member, use, ClaimContext.of(body, use), findings);
                             }
                         }));
             }

@@ -60,8 +60,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
     private Optional<Provenance> origin(
             MethodState body, MethodState.RequiredEpoch required, Predicate<EpochRequirements.MethodParameter> wanted) {
         Member member = body.types().member();
-        if (body.types().syntax().sources().ends(required.argument()).stream()
-                .allMatch(end -> isLeftToCallers(member, end))) {
+        if (body.syntax().sources().ends(required.argument()).stream().allMatch(end -> isLeftToCallers(member, end))) {
             return Optional.empty();
         }
         EpochRequirements requirements = EpochRequirements.of(body.module());
@@ -122,7 +121,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
 
     private void checkUnknownReceiver(MethodState body, Expression call) {
         for (Member target : EpochRequirements.of(body.module()).named(Trees.methodOf(call))) {
-            if (mayRun(body, body.types().syntax().asCall(call), target)) {
+            if (mayRun(body, body.syntax().asCall(call), target)) {
                 String message = "This call may run " + PathMessages.name(target)
                         + ", but its epoch and its result are not checked, because the type of its receiver is unknown.";
                 String fix = "Assign the receiver to a variable with a declared type.";

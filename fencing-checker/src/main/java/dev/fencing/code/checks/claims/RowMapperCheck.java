@@ -122,7 +122,7 @@ record RowMapperCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, 
                 || query.texts().stream().anyMatch(text -> text.table().hasTicket() || text.hasOnlyKey())) {
             return Stream.empty();
         }
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return syntax.results(claim.method()).stream()
                 .flatMap(result -> syntax.sources().ends(result).stream())
                 .filter(end -> isRowOf(syntax, end, query.call().at()))

@@ -30,7 +30,7 @@ record SessionWrites(DeclaredSql declared, MethodSummaries summaries) {
                 .map(Links.Link::callee)
                 .toList();
         return areIn(new ClaimValues(body).executedBy(call))
-                || isGenerated(graph.body(caller), body.types().syntax().asCall(call))
+                || isGenerated(graph.body(caller), body.syntax().asCall(call))
                 || links.below(callees).stream().anyMatch(each -> areIn(graph.body(each)));
     }
 

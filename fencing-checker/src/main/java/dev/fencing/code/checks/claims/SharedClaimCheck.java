@@ -38,7 +38,7 @@ public record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
         if (body.code().isEmpty() || body.calls().isEmpty()) {
             return false;
         }
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         for (Expression read : Trees.find(body.code().get(0), Expression.class).toList()) {
             Optional<KnownField> field = syntax.change(read).isPresent() ? Optional.empty() : fieldOf(read);
             Optional<Member> replacer = field.flatMap(new SharedClaims(body.module())::replacedIn);

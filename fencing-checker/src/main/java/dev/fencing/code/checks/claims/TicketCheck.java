@@ -97,7 +97,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
 
     /** The finding names its table only to an allowance, because the table is part of a baseline's fingerprint. */
     private void report(SqlUse use, Problem problem) {
-        List<TableName> tables = steps.claimedBy(use, ClaimContext.of(body, use, WriteContext.NONE));
+        List<TableName> tables = steps.claimedBy(use, ClaimContext.of(body, use));
         List<Allowance> allowances = body.place().allowances();
         if (tables.isEmpty()
                 || !tables.stream().allMatch(table -> allowances.stream().anyMatch(each -> each.covers(table)))) {
@@ -115,7 +115,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         Map<String, Ticket> bound = new HashMap<>();
         Placeholders placeholders =
                 declared.texts(use).findFirst().map(Placeholders::in).orElse(new Placeholders(0));
-        WriteContext context = ClaimContext.of(body, use, WriteContext.NONE);
+        WriteContext context = ClaimContext.of(body, use);
         WriteContext.Values recorded = (name, ordinal) -> {
             Optional<SqlUse.Bound> own = use.bound(name, ordinal, placeholders);
             boolean isPlaced = name.isEmpty()

@@ -157,8 +157,7 @@ final class WonClaims {
         KeyName name = names.of(collection);
         Stream<KeyName> keys = claims.stream()
                 .flatMap(claim -> Stream.concat(KeyName.allIn(claim.keys()), names.collectionsIn(claim.call())));
-        Stream<KeyName> visited = body.types()
-                .syntax()
+        Stream<KeyName> visited = body.syntax()
                 .nodes(Statement.Loop.class)
                 .flatMap(loop -> KeyNames.visitedBy(loop).stream())
                 .map(names::of);
@@ -181,7 +180,7 @@ final class WonClaims {
                         && (path.value().isUnproved() || !Containers.isValue(typeOf(name)))
                 ? path.set(name.name(), nothing)
                 : path;
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         if (!syntax.isReassigned(container)
                 && syntax.initialValue(container).orElse(null) instanceof Expression.Name original
                 && !syntax.isReassigned(original)) {

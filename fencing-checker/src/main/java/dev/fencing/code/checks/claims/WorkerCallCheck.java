@@ -23,7 +23,6 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
@@ -210,7 +209,7 @@ public final class WorkerCallCheck {
                                 .anyMatch(found -> found)),
                 summaries.body(callee).stream()
                         .flatMap(body -> body.uses().stream()
-                                .filter(use -> steps.in(use, ClaimContext.of(body, use, WriteContext.NONE), search)
+                                .filter(use -> steps.in(use, ClaimContext.of(body, use), search)
                                         .anyMatch(found -> found))));
     }
 }

@@ -107,7 +107,7 @@ public final class WorkerFacts {
     }
 
     boolean begins(Member member) {
-        return member.hasBody() && !member.isCompiled() && transactions.mayBegin(member);
+        return member.hasSourceBody() && transactions.mayBegin(member);
     }
 
     boolean beginsAroundClaim(Member member) {

@@ -55,7 +55,7 @@ public record EntityLoads(OrmAnalysis orm) {
                 .flatMap(entity -> columns.stream().map(column -> entities.attribute(entity, column)))
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
-        return body.types().syntax().expressions().stream()
+        return body.syntax().expressions().stream()
                 .filter(each -> attributes.contains(property(each).toLowerCase(Locale.ROOT)));
     }
 

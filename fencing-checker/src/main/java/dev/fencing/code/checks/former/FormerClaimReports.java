@@ -32,7 +32,7 @@ public final class FormerClaimReports {
      */
     public static Stream<CallPaths.Write> ofEpochQuery(MethodState body, Span query) {
         FormerPlaces places = new FormerPlaces(body.module());
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         Member member = body.types().member();
         Stream<CallPaths.Write> uses = syntax.calls().stream()
                 .filter(call -> call.span().contains(query))

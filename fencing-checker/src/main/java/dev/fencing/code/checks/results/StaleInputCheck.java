@@ -200,13 +200,13 @@ public final class StaleInputCheck {
     private boolean looksUpKey(MethodState body, Expression.Call call) {
         List<String> ofVariables = call.arguments().stream()
                 .filter(argument -> Trees.find(argument, Expression.Name.class)
-                        .anyMatch(name -> body.types().syntax().variable(name).isPresent()))
+                        .anyMatch(name -> body.syntax().variable(name).isPresent()))
                 .map(argument -> SourceText.compact(body.file(), argument.span()))
                 .toList();
         return !ofVariables.isEmpty()
                 && body.types().field(body.types().receiver(call)).isPresent()
                 && body.site(call).flatMap(CallSite::callee).isPresent()
-                && body.types().syntax().isUsed(call)
+                && body.syntax().isUsed(call)
                 && keys.in(body).containsAll(ofVariables);
     }
 
@@ -252,7 +252,7 @@ public final class StaleInputCheck {
     /** An entity that is new, or itself stale, is reported where it is saved. */
     private boolean isFreshEntity(MethodState body, Expression entity, Taint taint) {
         return !taint.reaches(entity.span())
-                && !(body.types().syntax().initialValue(entity).orElse(entity) instanceof Expression.New)
+                && !(body.syntax().initialValue(entity).orElse(entity) instanceof Expression.New)
                 && !new FencedEntities(module, declarations)
                         .of(body.types().type(entity).name())
                         .isEmpty();

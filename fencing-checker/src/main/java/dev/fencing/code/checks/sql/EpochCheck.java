@@ -107,7 +107,7 @@ public final class EpochCheck {
                 .map(MethodState.Handed::to)
                 .filter(each -> each.name().equals(BodySyntax.CONSTRUCTOR)
                         && Names.simple(each.owner()).equals(passed.to()));
-        Stream<Callee> factories = body.types().syntax().calls().stream()
+        Stream<Callee> factories = body.syntax().calls().stream()
                 .filter(call -> call.name().equals(passed.to()) && call.span().contains(passed.at()))
                 .flatMap(call -> body.callees().of(call).stream())
                 .filter(each -> each.result().equals(each.owner())

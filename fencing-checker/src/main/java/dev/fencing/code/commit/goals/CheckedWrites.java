@@ -109,7 +109,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     @Override
     public Reach.Check at(Member member, Expression code, Reach reach) {
-        if (!isNeeded || reach.table().hasEpochColumn() || member.isCompiled() || !member.hasBody()) {
+        if (!isNeeded || reach.table().hasEpochColumn() || !member.hasSourceBody()) {
             return reach.check();
         } else if (reach.check() == Reach.Check.PROVED && !operands(member).mayMix(code)) {
             return Reach.Check.PROVED;
@@ -269,9 +269,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         PathStep last = path.get(path.size() - 1);
         FencedTable table = last.reach().table();
         Gap gap = fault(last.member(), last.at(), table, site -> true);
-        if (!gap.dependsOnCaller()
-                || last.member().isCompiled()
-                || !last.member().hasBody()) {
+        if (!gap.dependsOnCaller() || !last.member().hasSourceBody()) {
             return gap;
         }
         Set<Member> below =
@@ -342,9 +340,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     }
 
     private Gap fault(Member member, Expression code, FencedTable table, Predicate<Site> isReported) {
-        if ((!model.has(member, Effect.CHECKS) && !claimsInTransaction(member))
-                || member.isCompiled()
-                || !member.hasBody()) {
+        if ((!model.has(member, Effect.CHECKS) && !claimsInTransaction(member)) || !member.hasSourceBody()) {
             return Gap.NO_CHECK;
         }
         WriteProof proof = proof(member);
@@ -384,7 +380,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         below.removeAll(model.links().above(Stream.of(member)));
         return own.stream()
                 .filter(mismatch -> below.stream()
-                        .filter(each -> each.hasBody() && !each.isCompiled() && mayMismatch(each))
+                        .filter(each -> each.hasSourceBody() && mayMismatch(each))
                         .flatMap(each -> mismatchesIn(each).stream())
                         .noneMatch(each -> each.member().equals(mismatch.member())
                                 && each.at().equals(mismatch.at())))
@@ -468,10 +464,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     /** Returns what the proofs in and below a method leave for its callers to show. */
     private Set<ClaimKeys.Pairing> pairings(Member member) {
-        if (member.isCompiled()
-                || !member.hasBody()
-                || !reachesWrite.test(member)
-                || !model.has(member, Effect.CHECKS)) {
+        if (!member.hasSourceBody() || !reachesWrite.test(member) || !model.has(member, Effect.CHECKS)) {
             return Set.of();
         }
         CallOperands calls = operands(member);

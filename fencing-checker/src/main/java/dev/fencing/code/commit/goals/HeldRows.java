@@ -123,8 +123,7 @@ public final class HeldRows {
                 // A caller's transaction goes on after the proved method has returned.
                 Optional<Gap> gap = proofs.gap()
                         .or(() -> chain.stream()
-                                .filter(each -> each.hasBody()
-                                        && !each.isCompiled()
+                                .filter(each -> each.hasSourceBody()
                                         && model.mayBegin(each)
                                         && model.has(each, Effect.BYPASSES_ENTITIES))
                                 .flatMap(each -> run.apply(each).gapAt(site).stream())
@@ -227,7 +226,7 @@ public final class HeldRows {
         Map<Boolean, Gap> gaps = new HashMap<>();
         Worklist<Member> pending = Worklist.of(List.of(member));
         for (Member next : pending) {
-            Optional<T> proof = next.isCompiled() || !next.hasBody() || (!next.equals(member) && onlyForwards(next))
+            Optional<T> proof = !next.hasSourceBody() || (!next.equals(member) && onlyForwards(next))
                     ? Optional.empty()
                     : run.apply(next);
             Optional<Gap> gap = proof.flatMap(each -> sites.stream()
@@ -310,7 +309,7 @@ public final class HeldRows {
         return model.links().to(method).stream()
                 .map(Links.Link::caller)
                 .distinct()
-                .filter(caller -> caller.hasBody() && !caller.isCompiled())
+                .filter(Member::hasSourceBody)
                 .allMatch(caller -> {
                     CallOperands calls =
                             new CallOperands(prover, callee -> callee.equals(method) ? pairings : Set.of());

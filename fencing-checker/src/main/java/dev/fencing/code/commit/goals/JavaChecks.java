@@ -103,7 +103,7 @@ public final class JavaChecks implements ComparisonJudge {
     }
 
     private boolean mayHaveCheck(Member member) {
-        if (!member.hasBody() || member.isCompiled() || model.claims(member)) {
+        if (!member.hasSourceBody() || model.claims(member)) {
             return false;
         }
         boolean hasClaim = model.claimMethods().isGivenClaim(member)

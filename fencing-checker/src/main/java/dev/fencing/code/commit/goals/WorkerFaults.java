@@ -72,8 +72,7 @@ public final class WorkerFaults {
 
     private List<Fault> all(Member member) {
         if (declarations.claims().isEmpty()
-                || !member.hasBody()
-                || member.isCompiled()
+                || !member.hasSourceBody()
                 || !(model.effects().reachesCheck(member) || mayQueueClaim(member))) {
             return List.of();
         }
@@ -139,8 +138,7 @@ public final class WorkerFaults {
 
     private boolean hidesMissedLock(Member helper) {
         if (!helper.method().isVoid()
-                || !helper.hasBody()
-                || helper.isCompiled()
+                || !helper.hasSourceBody()
                 || !model.has(helper, Effect.BYPASSES_ENTITIES)
                 || MissedChecks.lockedBy(model, helper).isEmpty()) {
             return false;

@@ -239,8 +239,7 @@ record SourceCalls(Interpreter run) {
     private List<State.Result> target(Invocation invocation, Member target, State state) {
         Frame frame = invocation.frame();
         boolean isStatement = run.model.sql().declared().isDeclaration(target);
-        if (!isStatement
-                && (!run.callees.isFollowed(invocation, target, state) || target.isCompiled() || !target.hasBody())) {
+        if (!isStatement && (!run.callees.isFollowed(invocation, target, state) || !target.hasSourceBody())) {
             return opaque(invocation, target, state);
         }
         Passage known = run.model.spring().passage(frame.member(), invocation.call(), target);
@@ -276,7 +275,7 @@ record SourceCalls(Interpreter run) {
     List<State.Result> body(Invocation invocation, Member target, State entry) {
         Frame frame = invocation.frame();
         Expression.Call call = invocation.call();
-        if (!target.hasBody() || target.isCompiled()) {
+        if (!target.hasSourceBody()) {
             return opaque(invocation, target, entry);
         }
         Gap limit = run.stack.limitFor(target).orElse(null);

@@ -148,9 +148,7 @@ public record Interruptions(TransactionModel model) {
     }
 
     private Stream<TypedBody> bodies(Stream<Member> methods) {
-        return methods.distinct()
-                .filter(each -> each.hasBody() && !each.isCompiled())
-                .map(model.graph()::body);
+        return methods.distinct().filter(Member::hasSourceBody).map(model.graph()::body);
     }
 
     private static Stream<Expression.Call> callsIn(TypedBody body, Statement code) {

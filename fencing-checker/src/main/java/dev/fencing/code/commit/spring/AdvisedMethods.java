@@ -31,8 +31,7 @@ record AdvisedMethods(CallGraph graph) {
                 .flatMap(in -> module.withEnclosing(in).stream().skip(1))
                 .flatMap(in -> graph.applicationTypes(in.type().qualifiedName()))
                 .toList();
-        boolean isExact = method.hasBody()
-                && !method.isCompiled()
+        boolean isExact = method.hasSourceBody()
                 && !method.in().isInterface()
                 && graph.subtypes(method.className()).findAny().isEmpty();
         Stream<String> outerClasses =

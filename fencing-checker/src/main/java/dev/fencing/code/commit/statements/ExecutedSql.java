@@ -331,8 +331,7 @@ public final class ExecutedSql {
         summaries.body(module.methods().callee(member)).ifPresent(body -> {
             ClaimValues values = new ClaimValues(body);
             for (Expression call : body.callsInOrder()) {
-                boolean isLocked = !body.executedBy(call).isEmpty()
-                        && LockedQueries.isLocked(body.types().syntax(), call);
+                boolean isLocked = !body.executedBy(call).isEmpty() && LockedQueries.isLocked(body.syntax(), call);
                 Optional<Mention> lock = isLocked ? Optional.of(new Mention(member, call)) : Optional.empty();
                 for (MethodState.Execution each : body.executedBy(call)) {
                     declaredSql
