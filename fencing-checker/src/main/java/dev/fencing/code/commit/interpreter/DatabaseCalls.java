@@ -54,12 +54,13 @@ record DatabaseCalls(Interpreter run) {
         Set<Site> sites = run.hooks.sites.sitesAt(frame.root(change), frame.body(), Optional.of(change)).stream()
                 .filter(site -> run.model.changesEntity(frame.body(), change, site))
                 .collect(Collectors.toSet());
-        if (!sites.isEmpty() && run.tracker.stores.isPresent()) {
+        if (sites.isEmpty()) {
+            return state;
+        } else if (run.tracker.stores.isPresent()) {
             return run.tracker.stores.get().reached(frame, change, sites, operands, state);
         }
         ConnectionId loader = entity.handle().context().or(ConnectionId.THREAD);
-        ConnectionId context = !sites.isEmpty()
-                        && state.on(loader).isEmpty()
+        ConnectionId context = state.on(loader).isEmpty()
                         && state.on(frame.scope().context()).isPresent()
                         && run.model.assumes(
                                 Premise.FRESH_ENTITY,
@@ -67,18 +68,10 @@ record DatabaseCalls(Interpreter run) {
                                 "the changed object is a copy, or an entity of this transaction, so that no other one writes it")
                 ? frame.scope().context()
                 : loader;
-        return sites.isEmpty()
-                ? state
-                : run.hooks.sites.execute(
-                        new SiteExecution(
-                                frame,
-                                frame.root(change),
-                                change.span(),
-                                context,
-                                sites,
-                                Tracked.from(operands),
-                                List.of()),
-                        state);
+        return run.hooks.sites.execute(
+                new SiteExecution(
+                        frame, frame.root(change), change.span(), context, sites, Tracked.from(operands), List.of()),
+                state);
     }
 
     /** Runs a statement that a library's method is given. */

@@ -37,15 +37,15 @@ record TransactionEnds(Interpreter run) {
     }
 
     State commit(State state, ConnectionId connection, Supplier<Gap> fault) {
-        state.on(connection)
-                .filter(each -> !each.rollbackOnly())
-                .ifPresent(each -> each.unchecked()
-                        .filter(write -> !run.checks.assumed().isOfHeldJob(write, each))
-                        .forEach(write -> run.hooks.gaps.fail(write.site(), fault(each, write, fault.get()))));
-        state.on(connection).filter(each -> !each.rollbackOnly()).ifPresent(run.tracker.rows::commit);
-        return state.on(connection).filter(Transaction::rollbackOnly).isPresent()
-                ? state.rolledBack(connection)
-                : state.with(connection, Optional.empty());
+        Optional<Transaction> open = state.on(connection);
+        if (open.filter(Transaction::rollbackOnly).isPresent()) {
+            return state.rolledBack(connection);
+        }
+        open.ifPresent(each -> each.unchecked()
+                .filter(write -> !run.checks.assumed().isOfHeldJob(write, each))
+                .forEach(write -> run.hooks.gaps.fail(write.site(), fault(each, write, fault.get()))));
+        open.ifPresent(run.tracker.rows::commit);
+        return state.with(connection, Optional.empty());
     }
 
     private static Gap fault(Transaction transaction, Transaction.Pending write, Gap otherwise) {
