@@ -87,8 +87,9 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
         int last = arguments.size() - 1;
         SqlUse.Bound value =
                 evaluator.bound(arguments.get(last), call.arguments().get(last).span());
-        Optional<String> name =
-                last == 0 ? Optional.of(Names.property(call.name())) : NamedParameterModel.name(arguments.get(0));
+        Optional<String> name = last == 0
+                ? Optional.of(Names.property(call.name()))
+                : arguments.get(0).string();
         if (name.isEmpty()) {
             Expression key = call.arguments().get(0);
             Predicate<String> names = NamedParameterModel.mayEqual(evaluator.text(arguments.get(0), key.span()));

@@ -6,7 +6,6 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +20,7 @@ record BindingLoops(MethodState body, ExpressionEvaluator evaluator) {
     /** Returns the element of each iteration; none if they are unknown or the loop binds nothing. */
     List<Value> elements(Statement.Loop loop) {
         Optional<Expression> all = loop.over().or(() -> loop.condition().flatMap(this::countedTo));
-        List<Value> values = all.flatMap(this::value)
+        List<Value> values = all.map(body.variables()::valueOf)
                 .filter(Value.Row.class::isInstance)
                 .map(row -> ((Value.Row) row).elements())
                 .filter(elements ->
@@ -36,17 +35,18 @@ record BindingLoops(MethodState body, ExpressionEvaluator evaluator) {
 
     private boolean binds(Statement.Loop loop) {
         return Trees.find(loop.body(), Expression.Call.class)
-                .anyMatch(call -> call.receiver().flatMap(this::value).orElse(null) instanceof Value.Prepared);
+                .anyMatch(
+                        call -> call.receiver().map(body.variables()::valueOf).orElse(null) instanceof Value.Prepared);
     }
 
     /** The array or list whose end a count from zero goes to. */
     private Optional<Expression> countedTo(Expression condition) {
         if (!(condition instanceof Expression.Operation operation)
                 || !operation.operator().equals("<")
-                || value(operation.operands().get(0))
-                        .flatMap(Value::number)
-                        .filter(first -> first == 0)
-                        .isEmpty()) {
+                || !body.variables()
+                        .valueOf(operation.operands().get(0))
+                        .number()
+                        .equals(Optional.of(0))) {
             return Optional.empty();
         }
         Expression end = operation.operands().get(1);
@@ -54,10 +54,6 @@ record BindingLoops(MethodState body, ExpressionEvaluator evaluator) {
             return Optional.of(select.target());
         }
         return end instanceof Expression.Call call && call.name().equals("size") ? call.receiver() : Optional.empty();
-    }
-
-    private Optional<Value> value(Expression variable) {
-        return body.variables().find(variable).map(Variable::value);
     }
 
     private static boolean runsToEnd(Statement.Loop loop) {

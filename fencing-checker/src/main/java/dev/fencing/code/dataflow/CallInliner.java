@@ -207,9 +207,8 @@ final class CallInliner {
     /** A callee may replace the epoch in such an object, as with one that it has read again. */
     private boolean hasMutableEpoch(Value value) {
         return !EpochTypes.of(body.module()).tables().isEmpty()
-                && value instanceof Value.Bean bean
-                && bean.entries().hasClaim()
-                && bean.cells().stream().anyMatch(cell -> !evaluator.objects().carries(cell.type()));
+                && value.isBeanWithClaim()
+                && value.cells().stream().anyMatch(cell -> !evaluator.objects().carries(cell.type()));
     }
 
     /** Returns the result of a callee that a limit keeps from being evaluated. */

@@ -66,8 +66,7 @@ final class CallOrigins {
         if (!types.areInUse()) {
             return result;
         }
-        Optional<Value> object = receiver.or(() -> body.receiver().foreign())
-                .or(() -> body.receiver().fields());
+        Optional<Value> object = receiver.or(body.receiver()::value);
         List<Value> arguments = call.arguments().stream().map(this::valueOf).toList();
         Optional<Callee> callee = body.callees().of(call);
         callee.ifPresent(known -> new HandedArguments(body, evaluator, objects).hand(call, known, object, arguments));

@@ -21,7 +21,6 @@ import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.Provenance;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,8 +100,7 @@ public final class ExpressionEvaluator implements Evaluator {
             return new Value.Text(
                     seen.equals(text.span()) ? literal : new TextExpression.Applied(literal, List.of(), seen.start()));
         } else if (expression instanceof Expression.Value value) {
-            return new Value.Plain(
-                    new Provenance.Other(value.asWritten()), Optional.of(value.asWritten()), Optional.empty());
+            return Value.literal(value.asWritten());
         } else if (expression instanceof Expression.Name || expression instanceof Expression.Select) {
             return new NameEvaluator(body, this).read(expression);
         } else if (expression instanceof Expression.Call call) {
@@ -180,12 +178,9 @@ public final class ExpressionEvaluator implements Evaluator {
     }
 
     private static Optional<BoundValue.Constant> constant(Value value) {
-        if (value instanceof Value.Text text) {
-            return Expansion.only(text.text()).map(BoundValue.Constant::string);
-        }
         return value instanceof Value.Plain plain
                 ? plain.literal().flatMap(BoundValue.Constant::ofLiteral)
-                : Optional.empty();
+                : value.string().map(BoundValue.Constant::string);
     }
 
     @Override

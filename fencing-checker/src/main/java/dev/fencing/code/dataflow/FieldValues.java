@@ -21,7 +21,6 @@ import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
-import dev.fencing.rule.context.Provenance;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -74,8 +73,7 @@ public final class FieldValues {
             // It may be a parameter index.
             return cached(known)
                     .flatMap(Value::number)
-                    .map(number -> new Value.Plain(
-                            new Provenance.Other(field.name()), Optional.of(number.toString()), Optional.empty()));
+                    .map(number -> Value.other(field.name(), Optional.of(number.toString())));
         }
         if (LibraryTypes.mayBeFragment(module.typeOf(known)) && cached(known).orElse(null) instanceof Fragment part) {
             return Optional.of(new Fragment(

@@ -67,10 +67,7 @@ record Finders(MethodState body) {
                                             .isPresent());
         }
         return !queries.isEmpty()
-                ? arguments.stream()
-                        .map(values)
-                        .noneMatch(each -> each instanceof Value.Bean bean
-                                && bean.entries().hasClaim())
+                ? arguments.stream().map(values).noneMatch(Value::isBeanWithClaim)
                 : !body.callees().hasSource(call)
                         && (mapsClass
                                 ? body.callees()

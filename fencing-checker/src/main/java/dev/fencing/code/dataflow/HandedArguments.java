@@ -26,11 +26,11 @@ record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObj
         for (int i = 0; i < arguments.size(); i++) {
             Value value = arguments.get(i);
             Expression written = call.arguments().get(i);
-            boolean isLost = objects.isUnmarkedRow(
-                            body.types().type(written).content().name())
-                    && !EpochResults.isClaimed(value)
-                    && !value.isNull()
-                    && !(value instanceof Value.Bean bean && bean.entries().hasClaim());
+            boolean isLost =
+                    objects.isUnmarkedRow(body.types().type(written).content().name())
+                            && !EpochResults.isClaimed(value)
+                            && !value.isNull()
+                            && !value.isBeanWithClaim();
             Optional<Provenance> source =
                     objects.foreign(value).or(() -> isLost ? Optional.of(new Provenance.Unknown()) : Optional.empty());
             if (source.isPresent() && (objects.carries(callee, i) || takesUnmarkedEpoch(callee, i))) {

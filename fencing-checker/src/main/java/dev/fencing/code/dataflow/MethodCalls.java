@@ -6,13 +6,13 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.jdk.StringModel;
 import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.JavaPlace.Permission;
@@ -192,6 +192,6 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                 && Expansion.strings(text.text()).anyMatch(each -> each.contains("#__"))) {
             statement = new Value.Text(Formats.replace(text.text(), "#__", TextExpression.hole(at), at));
         }
-        return Optional.of(mayWrite ? StringModel.approximate(statement) : statement);
+        return Optional.of(mayWrite ? Lattice.unproved(statement) : statement);
     }
 }

@@ -23,8 +23,7 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             evaluator.closures().used(variable.get());
             return variable.get().value();
         }
-        Optional<Value> itself =
-                body.receiver().foreign().or(() -> body.receiver().fields());
+        Optional<Value> itself = body.receiver().value();
         if (name instanceof Expression.Name && Trees.isItself(name) && itself.isPresent()) {
             return itself.get();
         }

@@ -69,10 +69,7 @@ record OperatorEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         }
         return isText
                 ? new Value.Text(joined)
-                : new Value.Plain(
-                        new Provenance.Other(evaluator.written(concatenation.span())),
-                        sum.map(String::valueOf),
-                        Optional.empty());
+                : Value.other(evaluator.written(concatenation.span()), sum.map(String::valueOf));
     }
 
     Value operation(Expression.Operation operation) {
@@ -93,10 +90,9 @@ record OperatorEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             } else {
                 Optional<Integer> second = evaluator.read(operand).number();
                 if (operation.operator().equals("-") && operands.size() == 2) {
-                    return new Value.Plain(
-                            new Provenance.Other(evaluator.written(operation.span())),
-                            first.number().flatMap(left -> second.map(right -> String.valueOf(left - right))),
-                            Optional.empty());
+                    return Value.other(
+                            evaluator.written(operation.span()),
+                            first.number().flatMap(left -> second.map(right -> String.valueOf(left - right))));
                 }
             }
         }

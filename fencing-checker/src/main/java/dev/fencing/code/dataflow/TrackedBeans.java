@@ -105,9 +105,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
         if (method.isEmpty()
                 || !(receivesClaim(call.arguments(), arguments)
                         || body.receiver().fields().isPresent()
-                        || arguments.stream()
-                                .anyMatch(each -> each instanceof Value.Bean bean
-                                        && bean.entries().hasClaim()))) {
+                        || arguments.stream().anyMatch(Value::isBeanWithClaim))) {
             return false;
         }
         if (!body.isWithin(method.get()) && body.mayInline()) {
@@ -159,8 +157,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
                     .map(evaluator::read);
         }
         return body.receiver()
-                .foreign()
-                .or(() -> body.receiver().fields())
+                .value()
                 .filter(any -> body.types().ownField(field).isPresent());
     }
 

@@ -9,7 +9,6 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
-import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Locale;
@@ -72,10 +71,7 @@ public record DecoratedTables(ProgramIndex module) {
     }
 
     private static boolean isName(Value value) {
-        return value instanceof Value.Text text
-                && Expansion.only(text.text())
-                        .filter(name -> NAME.matcher(name).matches())
-                        .isPresent();
+        return value.string().filter(NAME.asMatchPredicate()).isPresent();
     }
 
     private static boolean isOfTable(String name) {

@@ -28,9 +28,9 @@ public final class Receiver {
         return receiver;
     }
 
-    /** Returns the value of {@code this} if it is a foreign object. */
-    public Optional<Value> foreign() {
-        return foreign;
+    /** Returns what {@code this} evaluates to: an object that holds no claim's epoch, or else the tracked one. */
+    public Optional<Value> value() {
+        return foreign.or(() -> fields);
     }
 
     /** Returns the fields of {@code this} if a caller has tracked the object since its creation. */

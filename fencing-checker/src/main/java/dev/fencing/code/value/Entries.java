@@ -132,7 +132,7 @@ public final class Entries {
 
     /** Puts a value under an unknown one of these names. Equal predicates share one entry. */
     public Entries put(Predicate<String> names, Bound value) {
-        return inexact(names).edit(next -> next.nameless.merge(names, value.inexact(), Entries::blur));
+        return inexact(names).edit(next -> next.nameless.merge(names, value.inexact(), Bound::blur));
     }
 
     /** Puts a value, but keeps the origin of the one that was put before. */
@@ -246,11 +246,7 @@ public final class Entries {
         more.texts.forEach((name, text) -> texts.merge(name, text, TextExpression::either));
         definite.addAll(more.definite);
         others.addAll(more.others);
-        more.nameless.forEach((names, value) -> nameless.merge(names, value, Entries::blur));
+        more.nameless.forEach((names, value) -> nameless.merge(names, value, Bound::blur));
         escaped |= more.escaped;
-    }
-
-    private static Bound blur(Bound one, Bound other) {
-        return new Bound(Lattice.blur(one.source(), other.source()), one.at());
     }
 }

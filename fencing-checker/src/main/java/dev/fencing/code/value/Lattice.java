@@ -137,7 +137,7 @@ public final class Lattice {
     }
 
     /** Returns the contents of a cell after an unknown change. They still show violations, but prove nothing. */
-    static Value unproved(Value contents) {
+    public static Value unproved(Value contents) {
         if (contents instanceof Value.Text text) {
             return new Value.Text(text.text().then(new TextExpression.Incomplete()));
         } else if (contents instanceof Value.DeclaredText text) {

@@ -123,7 +123,6 @@ public final class PositionalBindings {
                 Stream.concat(known.stream(), Stream.ofNullable(computed.get(position))).reduce(Bound::or).stream();
         return known.filter(each -> each.source() instanceof Provenance.Other)
                 .map(each -> possible.isEmpty() && !computed.containsKey(position) ? each : each.inexact())
-                .or(() -> Stream.concat(certain, possible.stream())
-                        .reduce((one, other) -> new Bound(Lattice.blur(one.source(), other.source()), one.at())));
+                .or(() -> Stream.concat(certain, possible.stream()).reduce(Bound::blur));
     }
 }

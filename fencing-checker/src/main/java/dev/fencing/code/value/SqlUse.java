@@ -49,6 +49,10 @@ public final class SqlUse {
             return or(new Bound(new Provenance.Unknown(), at));
         }
 
+        Bound blur(Bound other) {
+            return new Bound(Lattice.blur(source, other.source), at);
+        }
+
         /** Joins two bindings. Of two that are equally wrong, the later one in the source is reported. */
         public Bound or(Bound next) {
             int order = Comparator.comparingInt((Bound each) -> Lattice.rank(each.source))

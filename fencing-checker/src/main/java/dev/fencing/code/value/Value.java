@@ -205,8 +205,7 @@ public sealed interface Value {
             boolean loose)
             implements Value {
 
-        public static final Fragment NONE =
-                new Fragment(new TextExpression.Nothing(), Map.of(), Optional.empty(), Optional.empty());
+        public static final Fragment NONE = of(new TextExpression.Nothing());
 
         public Fragment {
             bound = Map.copyOf(bound);
@@ -249,29 +248,23 @@ public sealed interface Value {
         }
 
         public Fragment then(Fragment next) {
-            return new Fragment(
-                    text.then(next.text), bound(next), Optional.empty(), Optional.empty(), loose || next.loose);
+            return combined(text.then(next.text), next);
         }
 
         public Fragment or(Fragment other) {
-            return new Fragment(
-                    TextExpression.either(text, other.text),
-                    bound(other),
-                    Optional.empty(),
-                    Optional.empty(),
-                    loose || other.loose);
+            return combined(TextExpression.either(text, other.text), other);
         }
 
         /** This part, which has the parameters of another in it. */
         public Fragment binding(Fragment other) {
-            return new Fragment(text, bound(other), Optional.empty(), Optional.empty(), loose || other.loose);
+            return combined(text, other);
         }
 
-        private Map<String, SqlUse.Bound> bound(Fragment other) {
+        private Fragment combined(TextExpression both, Fragment other) {
             Budget.spend(1 + bound.size() + other.bound.size());
             Map<String, SqlUse.Bound> all = new HashMap<>(bound);
             other.bound.forEach((name, value) -> all.merge(name, value, SqlUse.Bound::or));
-            return all;
+            return new Fragment(both, all, Optional.empty(), Optional.empty(), loose || other.loose);
         }
 
         public Fragment then(String next, Span at) {
@@ -363,16 +356,24 @@ public sealed interface Value {
     }
 
     static Value nothing() {
-        return new Plain(new Provenance.Other("null"), Optional.of("null"), Optional.empty());
+        return literal("null");
     }
 
     static Value other(String what) {
         return new Plain(new Provenance.Other(what));
     }
 
+    /** Like {@link #other(String)}, for code whose value may be a known literal. */
+    static Value other(String what, Optional<String> literal) {
+        return new Plain(new Provenance.Other(what), literal, Optional.empty());
+    }
+
+    static Value literal(String written) {
+        return other(written, Optional.of(written));
+    }
+
     static Value number(int number) {
-        String written = String.valueOf(number);
-        return new Plain(new Provenance.Other(written), Optional.of(written), Optional.empty());
+        return literal(String.valueOf(number));
     }
 
     static Value claim() {
@@ -384,6 +385,11 @@ public sealed interface Value {
         return this instanceof Plain plain
                 ? plain.literal().filter(text -> text.matches("\\d{1,5}")).map(Integer::valueOf)
                 : Optional.empty();
+    }
+
+    /** Returns the string, if this is a text with exactly one known value. */
+    default Optional<String> string() {
+        return this instanceof Text text ? Expansion.only(text.text()) : Optional.empty();
     }
 
     /** Returns its value if it is a boolean constant. */
@@ -398,6 +404,10 @@ public sealed interface Value {
     /** Whether it is the epoch of the claim, or the token that holds it. */
     default boolean isClaim() {
         return this instanceof Plain plain && plain.origin() instanceof Provenance.Claim;
+    }
+
+    default boolean isBeanWithClaim() {
+        return this instanceof Bean bean && bean.entries().hasClaim();
     }
 
     /** Whether it is an object whose epoch no claim has returned, a container of such objects, or that epoch. */

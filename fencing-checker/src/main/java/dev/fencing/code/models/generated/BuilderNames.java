@@ -12,7 +12,6 @@ import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
 import dev.fencing.code.value.Variable;
 import dev.fencing.table.TableName;
-import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.Locale;
 import java.util.Map;
@@ -61,7 +60,7 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
         return name ? part(evaluator.read(expression)) : Optional.empty();
     }
 
-    private static Optional<Fragment> part(Value value) {
+    public static Optional<Fragment> part(Value value) {
         return value instanceof Fragment fragment ? Optional.of(fragment) : Optional.empty();
     }
 
@@ -93,8 +92,11 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
         if (!call.name().equals("as") || call.arguments().size() != 1) {
             return Optional.empty();
         }
-        Optional<String> alias =
-                text(call.arguments().get(0)).flatMap(TableName::parse).map(TableName::name);
+        Optional<String> alias = evaluator
+                .read(call.arguments().get(0))
+                .string()
+                .flatMap(TableName::parse)
+                .map(TableName::name);
         return alias.map(name -> {
             Fragment named = table.then(" AS " + name, call.span());
             return new Fragment(named.text(), Map.of(), alias, Optional.empty());
@@ -134,9 +136,9 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
     public Fragment named(Expression name, String prefix, Optional<Fragment> receiver) {
         Optional<Fragment> column = column(name);
         Fragment written = column.map(Fragment::unqualified)
-                .or(() -> Optional.of(evaluator.read(name))
-                        .filter(Value.Text.class::isInstance)
-                        .map(value -> Fragment.of(((Value.Text) value).text())))
+                .or(() -> evaluator.read(name) instanceof Value.Text text
+                        ? Optional.of(Fragment.of(text.text()))
+                        : Optional.empty())
                 .or(() -> name instanceof Expression.Select select
                         ? Optional.of(Fragment.of(select.name(), name.span()))
                         : part(evaluator.read(name)))
@@ -147,7 +149,7 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
         Fragment path = receiver.filter(each -> !(each.text() instanceof TextExpression.Nothing))
                 .map(each -> each.then(".", name.span()).then(whole))
                 .orElse(whole);
-        return new Fragment(path.text(), path.bound(), text(name), Optional.of(last.text()));
+        return new Fragment(path.text(), path.bound(), evaluator.read(name).string(), Optional.of(last.text()));
     }
 
     /** Whether an expression is a whole entity or table, whose attributes need no qualifier. */
@@ -177,10 +179,6 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
     private static Optional<String> constant(Expression expression) {
         String name = Trees.nameOf(expression);
         return name.matches("\\p{Lu}[\\p{Lu}\\p{Digit}_]*") ? Optional.of(name) : Optional.empty();
-    }
-
-    private Optional<String> text(Expression expression) {
-        return evaluator.read(expression) instanceof Value.Text text ? Expansion.only(text.text()) : Optional.empty();
     }
 
     /** Returns the table name in a generated class. */

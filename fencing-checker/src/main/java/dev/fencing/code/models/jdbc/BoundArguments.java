@@ -206,7 +206,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                         .bindEpoch(
                                 place.number()
                                         .map(String::valueOf)
-                                        .or(() -> NamedParameterModel.name(place))
+                                        .or(place::string)
                                         .orElse(call.span().toString()),
                                 body.memory());
             }
@@ -215,7 +215,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                             .of(arguments.get(0))
                             .filter(Names::isTextType)
                             .isPresent()) {
-                NamedParameterModel.name(place)
+                place.string()
                         .ifPresentOrElse(
                                 name -> use.bind(name, bound),
                                 () -> use.mayRebind(NamedParameterModel.mayEqual(evaluator.text(place, call.span()))));
@@ -237,7 +237,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
             Expression object = arguments.get(arguments.size() - 1);
             Value.Keyed held = given.named(object, evaluator.read(object));
             Optional<String> prefix = arguments.size() == 2
-                    ? NamedParameterModel.name(evaluator.read(arguments.get(0))).map(name -> name + ".")
+                    ? evaluator.read(arguments.get(0)).string().map(name -> name + ".")
                     : Optional.empty();
             use.bindAll(held, prefix.orElse(""));
             return true;
@@ -252,10 +252,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
     }
 
     private boolean isNamed(Expression argument) {
-        return body.types()
-                .of(argument)
-                .filter(type -> type.equals("java.util.Map") || NamedParameterModel.isMap(type))
-                .isPresent();
+        return body.types().of(argument).filter(NamedParameterModel::isMap).isPresent();
     }
 
     private void bindAt(Expression index, Value value, int offset, PositionalBindings positions, SqlUse.Bound bound) {

@@ -24,7 +24,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
@@ -229,10 +228,9 @@ public final class StatementModel implements LibraryModel {
         Expression argument = call.arguments().get(at);
         Optional<Expression> holder =
                 argument instanceof Expression.Call made ? made.receiver() : Optional.of(argument);
-        return holder.flatMap(body.variables()::find)
-                .map(Variable::value)
-                .filter(Value.Prepared.class::isInstance)
-                .map(value -> ((Value.Prepared) value).uses().get(0));
+        return holder.map(body.variables()::valueOf).orElse(null) instanceof Value.Prepared statement
+                ? Optional.of(statement.uses().get(0))
+                : Optional.empty();
     }
 
     /** Whether a decorator of a library type only delegates, so that its callers are checked instead. */
@@ -305,15 +303,12 @@ public final class StatementModel implements LibraryModel {
             return type.map(TEXTS::contains)
                     .orElseGet(() -> body.types().syntax().sources().ends(argument).stream()
                                     .anyMatch(each -> Jooq.returnsSql(Trees.methodOf(each)))
-                            || isText(evaluator.read(argument)));
+                            || Value.DeclaredText.textOf(evaluator.read(argument))
+                                    .isPresent());
         }
         boolean made = argument instanceof Expression.New;
         return type.map(known -> TEXTS.contains(known) || (!made && !known.contains(".")))
                 .orElse(!made);
-    }
-
-    private static boolean isText(Value value) {
-        return value instanceof Value.Text || value instanceof Value.DeclaredText;
     }
 
     private boolean takesBuilt(Expression.Call call, int at) {

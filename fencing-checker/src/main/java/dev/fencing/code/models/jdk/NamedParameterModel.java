@@ -58,12 +58,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
 
     /** Whether a class holds values by name. */
     public static boolean isMap(String type) {
-        return MAPS.contains(type);
-    }
-
-    /** A name that is known. */
-    public static Optional<String> name(Value value) {
-        return value instanceof Value.Text text ? Expansion.only(text.text()) : Optional.empty();
+        return type.equals("java.util.Map") || MAPS.contains(type);
     }
 
     /** Returns the entries of a map, or the properties of any other object. */
@@ -165,7 +160,8 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         } else if (call.name().equals("clear") || call.name().equals("remove")) {
             named.change(entries -> entries.join(Entries.NONE));
         } else if (Containers.mutates(call.name()) && !values.isEmpty()) {
-            name(values.get(0))
+            values.get(0)
+                    .string()
                     .ifPresentOrElse(
                             name -> named.change(
                                     entries -> entries.merge(name, evaluator.bound(Value.unknown(), call.span()))),
@@ -194,11 +190,8 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         if (!COPYING.contains(Trees.methodOf(step))) {
             return false;
         }
-        Value target = syntax.asCall(step)
-                .receiver()
-                .flatMap(body.variables()::find)
-                .map(Variable::value)
-                .orElseGet(Value::unknown);
+        Value target =
+                syntax.asCall(step).receiver().map(body.variables()::valueOf).orElseGet(Value::unknown);
         if (target instanceof Value.Prepared statement) {
             statement.uses().forEach(use -> use.bindAll((Value.Named) source.copy()));
         } else if (target instanceof Value.Named map) {
@@ -213,8 +206,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
 
     /** Starts tracking a map of unknown origin at the first {@code put}. */
     Optional<Value.Named> filled(Expression.Call call, Value receiver, Optional<String> owner) {
-        boolean map = owner.filter(type -> type.equals("java.util.Map") || isMap(type))
-                .isPresent();
+        boolean map = owner.filter(NamedParameterModel::isMap).isPresent();
         if (!map || !puts(call) || call.receiver().isEmpty() || !(receiver instanceof Value.Plain)) {
             return Optional.empty();
         }
@@ -235,7 +227,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                 || values.texts().isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> name = name(evaluator.read(arguments.get(0)));
+        Optional<String> name = evaluator.read(arguments.get(0)).string();
         if (name.isPresent()) {
             return name.map(values.texts()::get).map(Value.DeclaredText::new);
         }
@@ -255,7 +247,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         if (!Set.of("get", "getValue").contains(call.name()) || arguments.size() != 1) {
             return Optional.empty();
         }
-        Optional<String> name = name(evaluator.read(arguments.get(0)));
+        Optional<String> name = evaluator.read(arguments.get(0)).string();
         return name.isEmpty() && values.isOfClaims()
                 ? Optional.of(new SqlUse.Bound(new Provenance.Claim(), call.span()))
                 : name.flatMap(values::get);
@@ -329,12 +321,10 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
 
     /** Returns a constant key, which is a string or a builder's column. */
     private Optional<String> name(Expression key, Value read) {
-        return name(read)
+        return read.string()
                 .or(() -> new BuilderNames(body, evaluator)
                         .column(key)
-                        .or(() -> Optional.of(read)
-                                .filter(Value.Fragment.class::isInstance)
-                                .map(Value.Fragment.class::cast))
+                        .or(() -> BuilderNames.part(read))
                         .flatMap(column -> Expansion.only(column.unqualified().text())));
     }
 
@@ -355,7 +345,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         if (ValueListModel.isList(type)) {
             return Optional.of(new ValueListModel(body, evaluator).made(arguments));
         }
-        if (!isMap(type) && !KotlinLibrary.isPair(type)) {
+        if (!MAPS.contains(type) && !KotlinLibrary.isPair(type)) {
             return Optional.empty();
         }
         Value.Named values = create(Entries.NONE);

@@ -11,6 +11,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Usages;
+import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ public record StringCacheModel(MethodState body, Evaluator evaluator) implements
         return Optional.of(Optional.of(evaluator.closures().lambda(compute, Optional.of(key)))
                 .filter(SqlValues::isWhole)
                 .flatMap(Value.DeclaredText::textOf)
-                .map(text -> StringModel.approximate(new Value.DeclaredText(text)))
+                .map(text -> Lattice.unproved(new Value.DeclaredText(text)))
                 .orElseGet(() -> evaluator.opaque(call)));
     }
 

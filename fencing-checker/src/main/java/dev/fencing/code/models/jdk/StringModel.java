@@ -355,11 +355,4 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
     private static TextExpression approximate(TextExpression text) {
         return text.then(new TextExpression.Incomplete());
     }
-
-    /** The same for a value. */
-    public static Value approximate(Value value) {
-        return value instanceof Value.DeclaredText declared
-                ? new Value.DeclaredText(approximate(declared.text()), declared.ofSubclasses())
-                : value instanceof Value.Text text ? new Value.Text(approximate(text.text())) : value;
-    }
 }

@@ -3,7 +3,6 @@ package dev.fencing.code.models.mybatis;
 import dev.fencing.code.library.MyBatisDynamicSql;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.builders.QueryBuilderModel;
-import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
@@ -130,7 +129,7 @@ public record DynamicSqlModel(MethodState body, Evaluator evaluator) implements 
     private Optional<String> definition(Expression expression, Evaluator scope, Set<String> visited) {
         if (expression instanceof Expression.Call call
                 && Set.of("column", "of", "super").contains(call.name())) {
-            return call.arguments().stream().findFirst().map(scope::read).flatMap(NamedParameterModel::name);
+            return call.arguments().stream().findFirst().map(scope::read).flatMap(Value::string);
         }
         Optional<String> ofField = scope.body()
                 .types()
