@@ -5,7 +5,6 @@ import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
@@ -14,6 +13,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
@@ -95,10 +95,8 @@ final class CallInliner {
             return Optional.of(Value.claim());
         }
         boolean text = TEXTS.contains(callee.result());
-        Optional<ProgramIndex.Known> in = body.module().type(callee.owner());
-        Optional<Method> method = body.module().methods().withBody(callee);
-        boolean checkedHere = method.isPresent()
-                && Permissions.of(body.module()).isCheckedAtCallers(new Member(in.orElseThrow(), method.get()));
+        Member target = Callees.withBody(body.module(), callee).orElse(null);
+        boolean checkedHere = target != null && Permissions.of(body.module()).isCheckedAtCallers(target);
         boolean mutates = object.filter(each -> each.entries().hasClaim()).isPresent()
                 || (VirtualCalls.isOnThis(call) && body.receiver().fields().isPresent())
                 || values.stream().anyMatch(this::hasMutableEpoch)
@@ -115,14 +113,12 @@ final class CallInliner {
                                 || copiesClaim(call, callee, values)
                                 || (body.place().claims() && evaluator.objects().carries(callee.result()))));
         if (isIrrelevant) {
-            if (method.isEmpty() || !WrapperHelpers.isFollowed(body, new Member(in.orElseThrow(), method.get()))) {
+            if (target == null || !WrapperHelpers.isFollowed(body, target)) {
                 return Optional.empty();
             }
             wrappers(values.stream()).forEach(Wrapper::passHelper);
         }
-        boolean here = in.filter(known -> known.file().path().equals(body.file().path()))
-                .isPresent();
-        if (in.isEmpty()) {
+        if (body.module().type(callee.owner()).isEmpty()) {
             return Optional.empty();
         }
 
@@ -131,10 +127,10 @@ final class CallInliner {
         if (ofReceiver.isPresent()) {
             return ofReceiver;
         }
-        if (method.isEmpty() && text && body.evaluation().seeksNames()) {
+        if (target == null && text && body.evaluation().seeksNames()) {
             return ofImplementations(call, callee, values);
         }
-        if (method.isEmpty()) {
+        if (target == null) {
             return text
                     ? new VirtualCalls(body, evaluator).read(callee, call.span())
                     : implemented(
@@ -142,23 +138,23 @@ final class CallInliner {
         }
         // A string that is built recursively has no finite description.
         boolean buildsString = text || values.stream().anyMatch(Value.Text.class::isInstance);
-        if ((buildsString && body.isWithin(method.get())) || !body.mayInline()) {
+        if ((buildsString && body.isWithin(target.method())) || !body.mayInline()) {
             return unfollowed(call, callee, checkedHere);
         }
-        List<Value> given = packed(call, method.get(), text ? values : passed(call, callee, values));
-        if (given.size() != method.get().parameters().size()) {
+        List<Value> given = packed(call, target.method(), text ? values : passed(call, callee, values));
+        if (given.size() != target.method().parameters().size()) {
             return Optional.empty();
         }
+        boolean here = target.in().file().path().equals(body.file().path());
         // Generated code has no position at which to report, and the accessor of a bean is not where the mistake is.
         boolean reportsThere = here
                 && (text
                         || ((object.isEmpty() || VirtualCalls.isOnThis(call))
-                                && body.file().written(method.get().span()).endsWith("}")));
+                                && body.file().written(target.method().span()).endsWith("}")));
         Optional<Span> instead = reportsThere ? Optional.empty() : Optional.of(call.span());
         Receiver receiver = VirtualCalls.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty(), object);
         Optional<Value> joined = new VirtualCalls(body, evaluator).join(call, callee, receiver, given, () -> {
-            EvaluatedBody invocation =
-                    new Invocations(body, evaluator, receiver).evaluate(in.get(), method.get(), given, instead);
+            EvaluatedBody invocation = new Invocations(body, evaluator, receiver).evaluate(target, given, instead);
             body.inlined().put(call, invocation.body());
             return invocation.result();
         });
@@ -168,20 +164,19 @@ final class CallInliner {
         Value result = joined.get();
         evaluated = true;
         instead.ifPresent(at -> wrappers(Stream.concat(values.stream(), Stream.of(result)))
-                .filter(any -> WrapperHelpers.isFollowed(body, new Member(in.get(), method.get())))
+                .filter(any -> WrapperHelpers.isFollowed(body, target))
                 .forEach(each -> each.moveTo(callee.name(), at)));
         if (result instanceof Value.DeclaredText) {
             return Optional.of(result);
         }
         if ((result instanceof Value.Building || result instanceof Value.Wrapped)
-                && Invocations.leavesStatementToCallers(body.module(), new Member(in.get(), method.get()))) {
+                && Invocations.leavesStatementToCallers(body.module(), target)) {
             if (result instanceof Value.Building begun) {
                 begun.statements().forEach(each -> each.returnTo(call.span()));
             }
             return Optional.of(result);
         }
-        if (result instanceof Value.Wrapped wrapped
-                && WrapperHelpers.isFollowed(body, new Member(in.get(), method.get()))) {
+        if (result instanceof Value.Wrapped wrapped && WrapperHelpers.isFollowed(body, target)) {
             wrapped.wrapper().passHelper();
             return Optional.of(result);
         }

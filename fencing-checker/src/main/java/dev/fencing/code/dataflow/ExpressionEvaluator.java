@@ -6,6 +6,7 @@ import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.library.Operation.Verb;
 import dev.fencing.code.models.Models;
 import dev.fencing.code.models.jdk.StringListModel;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
@@ -294,7 +295,7 @@ public final class ExpressionEvaluator implements Evaluator {
 
     @Override
     public void invoke(ProgramIndex.Known in, Method method, List<Value> arguments, Span call) {
-        new Invocations(body, this).evaluate(in, method, arguments, Optional.of(call));
+        new Invocations(body, this).evaluate(new Member(in, method), arguments, Optional.of(call));
     }
 
     @Override

@@ -39,15 +39,16 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
     }
 
     /** Evaluates a method. If it is in another file, what it does is reported at {@code call}. */
-    EvaluatedBody evaluate(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
-        return caller.evaluation().inline(() -> solve(in, method, arguments, call));
+    EvaluatedBody evaluate(Member target, List<Value> arguments, Optional<Span> call) {
+        return caller.evaluation().inline(() -> solve(target, arguments, call));
     }
 
-    private EvaluatedBody solve(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
+    private EvaluatedBody solve(Member target, List<Value> arguments, Optional<Span> call) {
+        Method method = target.method();
         EnclosingMember place = caller.place();
-        Permissions.Rights own = Permissions.of(caller.module()).rights(new Member(in, method));
+        Permissions.Rights own = Permissions.of(caller.module()).rights(target);
         EnclosingMember callee = new EnclosingMember(
-                in,
+                target.in(),
                 Optional.of(method),
                 own.isSome() ? own.permission() : place.permission(),
                 place.claims() || own.claims(),
@@ -57,15 +58,14 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
                 List.of());
         Optional<Value> data = caller.evaluation().proves() || own.isSome()
                 ? Optional.empty()
-                : DataAppenders.of(caller.module())
-                        .apply(new Member(in, method), arguments, caller.seen(call.orElse(method.span())));
+                : DataAppenders.of(caller.module()).apply(target, arguments, caller.seen(call.orElse(method.span())));
         if (data.isPresent()) {
             return new EvaluatedBody(caller.inside(callee, call, receiver), List.of(data.get()));
         }
         boolean scalar =
                 arguments.stream().allMatch(Value.Plain.class::isInstance) && !Names.isTextType(method.result());
         Evaluation.Call context = new Evaluation.Call(
-                in.type().qualifiedName(),
+                target.className(),
                 method.span(),
                 arguments.stream()
                         .<Class<?>>map(each -> each.origin("").getClass())
@@ -88,14 +88,11 @@ public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Rec
             Optional<Value> next = assumed.map(each -> new Value.Plain(Lattice.join(
                     each.origin(""), result instanceof Value.Plain plain ? plain.origin() : new Provenance.Unknown())));
             if (next.equals(assumed)) {
-                if (leavesStatementToCallers(caller.module(), new Member(in, method))) {
+                if (leavesStatementToCallers(caller.module(), target)) {
                     body.uses().removeIf(SqlUse::isUnfinished);
                 }
-                adopt(
-                        body,
-                        method.isPrivate()
-                                && in.file().path().equals(caller.file().path()),
-                        arguments);
+                boolean isHere = target.in().file().path().equals(caller.file().path());
+                adopt(body, method.isPrivate() && isHere, arguments);
                 return new EvaluatedBody(body, List.of(result));
             }
             active.put(context, next);

@@ -1,6 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.EnclosingMember;
@@ -8,6 +9,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
@@ -57,14 +59,11 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
         Map<Callee, StringTemplates> cache =
                 module.shared(Cache.class, "", Cache::new).byMethod();
         if (cache.putIfAbsent(callee, NONE) == null) {
-            module.methods()
-                    .withBody(callee)
-                    .filter(StringTemplates::takesString)
-                    .ifPresent(method -> cache.put(
+            Callees.withBody(module, callee)
+                    .filter(helper -> takesString(helper.method()))
+                    .ifPresent(helper -> cache.put(
                             callee,
-                            Budget.separately(() -> summarize(
-                                            module, module.type(callee.owner()).orElseThrow(), method))
-                                    .orElse(UNKNOWN)));
+                            Budget.separately(() -> summarize(module, helper)).orElse(UNKNOWN)));
         }
         return cache.getOrDefault(callee, NONE);
     }
@@ -109,8 +108,8 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
         return EvaluatedBody.of(body, new FieldValues(module), EvaluatedBody.parameters(module, place));
     }
 
-    private static StringTemplates summarize(ProgramIndex module, Known in, Method method) {
-        EvaluatedBody invocation = evaluate(module, in, method, false);
+    private static StringTemplates summarize(ProgramIndex module, Member helper) {
+        EvaluatedBody invocation = evaluate(module, helper.in(), helper.method(), false);
         // The offset of its first character identifies a string after more has been appended.
         Set<Integer> returned = new HashSet<>();
         for (Value result : invocation.results()) {

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -20,6 +21,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Entries;
 import dev.fencing.code.value.SqlUse;
@@ -101,17 +103,17 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Evaluates a constructor that receives the epoch, because its parameter names do not prove what it stores. */
     boolean construct(Expression.Call call, Callee callee, Value.Bean object, List<Value> arguments) {
-        Optional<Method> method = body.module().methods().withBody(callee);
-        if (method.isEmpty()
+        Member constructor = Callees.withBody(body.module(), callee).orElse(null);
+        if (constructor == null
                 || !(receivesClaim(call.arguments(), arguments)
                         || body.receiver().fields().isPresent()
                         || arguments.stream().anyMatch(Value::isBeanWithClaim))) {
             return false;
         }
-        if (!body.isWithin(method.get()) && body.mayInline()) {
+        if (!body.isWithin(constructor.method()) && body.mayInline()) {
             // The other arguments are shared, and their SQL is checked at the call.
             List<Value> scalars = new ArrayList<>();
-            for (Parameter parameter : method.get().parameters()) {
+            for (Parameter parameter : constructor.method().parameters()) {
                 if (parameter.many()) {
                     scalars.add(Value.unknown());
                     break;
@@ -124,11 +126,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
                                 : each instanceof Value.Bean ? each : Value.unknown());
             }
             new Invocations(body, evaluator, new Receiver(Optional.empty(), Optional.of(object)))
-                    .evaluate(
-                            body.module().type(callee.owner()).orElseThrow(),
-                            method.get(),
-                            scalars,
-                            Optional.of(call.span()));
+                    .evaluate(constructor, scalars, Optional.of(call.span()));
         }
         return true;
     }

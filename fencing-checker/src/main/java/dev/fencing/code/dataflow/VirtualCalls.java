@@ -8,12 +8,14 @@ import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -41,12 +43,10 @@ record VirtualCalls(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     private Optional<Value> text(Member each, Span call) {
-        List<Value> parameters = each.method().parameters().stream()
-                .map(parameter -> Value.unknown())
-                .toList();
+        List<Value> parameters = Collections.nCopies(each.method().parameters().size(), Value.unknown());
         String name = each.className() + "." + each.method().name();
         return Optional.of(new Invocations(body, evaluator)
-                        .evaluate(each.in(), each.method(), parameters, Optional.of(call))
+                        .evaluate(each, parameters, Optional.of(call))
                         .result())
                 .flatMap(Value.DeclaredText::textOf)
                 .filter(text -> Expansion.strings(text).noneMatch(Alternative::isUnknown))
@@ -97,11 +97,7 @@ record VirtualCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
-        body.module()
-                .methods()
-                .withBody(callee)
-                .ifPresent(method -> candidates.add(
-                        new Member(body.module().type(callee.owner()).orElseThrow(), method)));
+        Callees.withBody(body.module(), callee).ifPresent(candidates::add);
         return body.receiver()
                 .require()
                 .flatMap(type -> body.module().hierarchy(type).stream()
@@ -120,7 +116,7 @@ record VirtualCalls(MethodState body, ExpressionEvaluator evaluator) {
             return Value.unknown();
         }
         return new Invocations(body, evaluator, receiver)
-                .evaluate(target.in(), target.method(), arguments, Optional.of(call.span()))
+                .evaluate(target, arguments, Optional.of(call.span()))
                 .result();
     }
 

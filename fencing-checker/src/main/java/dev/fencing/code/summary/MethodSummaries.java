@@ -12,6 +12,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.Locks;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.EpochTypes;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
@@ -30,6 +31,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Callees;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
@@ -397,11 +399,11 @@ public final class MethodSummaries {
     /** Returns the evaluated body. A method that exhausts its budget is treated like one without source. */
     public Optional<MethodState> body(Callee callee) {
         return bodies.computeIfAbsent(
-                callee,
-                key -> module.methods()
-                        .withBody(callee)
-                        .flatMap(method -> Budget.separately(() -> EvaluatedBody.of(
-                                        module, module.type(callee.owner()).orElseThrow(), method)
-                                .body())));
+                callee, key -> Callees.withBody(module, callee).flatMap(this::evaluate));
+    }
+
+    private Optional<MethodState> evaluate(Member member) {
+        return Budget.separately(
+                () -> EvaluatedBody.of(module, member.in(), member.method()).body());
     }
 }

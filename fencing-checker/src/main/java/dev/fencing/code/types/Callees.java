@@ -210,6 +210,13 @@ public final class Callees {
                 .isPresent();
     }
 
+    /** Returns the declaration of a callee, if the sources have it with a body. */
+    public static Optional<Member> withBody(ProgramIndex module, Callee callee) {
+        return module.methods()
+                .withBody(callee)
+                .map(method -> new Member(module.type(callee.owner()).orElseThrow(), method));
+    }
+
     /** Returns the type that declares the method, the receiver's type, or the class of a static import. */
     public Optional<String> owner(Expression.Call call) {
         return call.facts()
