@@ -132,7 +132,8 @@ public final class FieldValues {
                                 arguments.stream()
                                         .map(evaluator(constant.in())::read)
                                         .toList(),
-                                field)))
+                                field,
+                                false)))
                 .flatMap(value -> atUse(value, constant.qualifiedName(), use));
     }
 
@@ -170,11 +171,7 @@ public final class FieldValues {
     }
 
     /** Evaluates the constructors that take these arguments, and returns what they store in a field. */
-    Value constructed(Known type, List<Value> arguments, String field) {
-        return constructed(type, arguments, field, false);
-    }
-
-    private Value constructed(Known type, List<Value> arguments, String field, boolean seeksNames) {
+    Value constructed(Known type, List<Value> arguments, String field, boolean seeksNames) {
         List<Value> stored = new ArrayList<>();
         if (constructors(type).findAny().isEmpty() && !type.type().name().isEmpty()) {
             int index = Methods.components(type.type(), arguments.size()).indexOf(field);

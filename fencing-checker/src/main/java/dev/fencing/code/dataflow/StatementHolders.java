@@ -90,7 +90,7 @@ record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
             if (!arguments.isEmpty() || !setters.startsEmpty(field)) {
                 values.add(evaluator
                         .fields()
-                        .constructed(field.in(), arguments, field.field().name()));
+                        .constructed(field.in(), arguments, field.field().name(), false));
             }
         }
         return Value.DeclaredText.anyOf(values);

@@ -73,9 +73,6 @@ public final class MessageNames {
 
     /** Whether a variable, a field or a call's receiver is named so. */
     public static boolean isOne(Optional<Expression> expression) {
-        return expression
-                .map(named -> Trees.nameOf(named))
-                .filter(MessageNames::isOne)
-                .isPresent();
+        return expression.map(Trees::nameOf).filter(MessageNames::isOne).isPresent();
     }
 }

@@ -277,7 +277,7 @@ public final class MethodState {
     }
 
     public Memory memory() {
-        return variables.memory();
+        return evaluation.memory();
     }
 
     public Receiver receiver() {

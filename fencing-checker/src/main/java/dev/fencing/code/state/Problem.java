@@ -26,19 +26,8 @@ public record Problem(
         FixKind fixKind,
         Optional<Indirection> former) {
 
-    public Problem(
-            Rule rule,
-            Span at,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            Optional<TextExpression> query,
-            FixKind fixKind) {
-        this(rule, at, table, message, remedy, query, fixKind, Optional.empty());
-    }
-
     public Problem(Rule rule, Span at, Optional<String> table, String message, Optional<String> remedy) {
-        this(rule, at, table, message, remedy, Optional.empty(), FixKind.OTHER);
+        this(rule, at, table, message, remedy, Optional.empty(), FixKind.OTHER, Optional.empty());
     }
 
     public Problem(Rule rule, Span at, String message, String fix) {

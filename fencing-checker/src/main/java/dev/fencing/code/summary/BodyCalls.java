@@ -3,6 +3,7 @@ package dev.fencing.code.summary;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.StaticType;
@@ -23,6 +24,9 @@ import dev.fencing.code.types.Constants;
 import dev.fencing.code.types.Exceptions;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.proof.claim.ClaimOutput;
+import dev.fencing.rule.parse.StatementKinds;
+import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -131,7 +135,7 @@ public final class BodyCalls implements CallFacts {
                     && !(outcome == Operation.Outcome.FLAG && execution.use().is(SqlUse.Trait.COUNT_QUERIED))
                     && countMatters.test(execution.use())) {
                 if (outcome == Operation.Outcome.ROWS) {
-                    return ReturnedRows.of(body, call, execution.use());
+                    return ofReturnedRows(call, execution.use());
                 }
                 Fact other = outcome == Operation.Outcome.FLAG ? Fact.EXECUTED : Fact.OPAQUE;
                 String type = site.callee().map(Callee::result).orElse("int");
@@ -156,6 +160,27 @@ public final class BodyCalls implements CallFacts {
         return declared.result().isPresent()
                 ? declared
                 : underClaim(call).map(rejection).reduce(declared, RejectionSummary::join);
+    }
+
+    /**
+     * Determines what the caller of a write such as {@code UPDATE … RETURNING} receives if the write is rejected: no
+     * rows, {@code null} or an exception, depending on the library method.
+     */
+    private RejectionSummary ofReturnedRows(Expression call, SqlUse use) {
+        if (use.library().filter(QueryResults::isReactive).isPresent()
+                || !Expansion.of(use.text()).stream()
+                        .map(each -> body.module().sql().parse(each.atUse()))
+                        .allMatch(StatementKinds::returnsOnlyWrittenRows)) {
+            return RejectionSummary.returning(Fact.OPAQUE);
+        }
+        NoRow result = NoRow.ofLibrary(
+                body.types(), body.types().syntax().asCall(call), Operation.Outcome.ROWS, ClaimOutput.CHANGED_ROWS);
+        if (result == NoRow.EXCEPTION) {
+            return body.code().stream().anyMatch(code -> Exceptions.isGuarded(code, call))
+                    ? RejectionSummary.returning(Fact.OPAQUE)
+                    : RejectionSummary.throwing(Set.of(Exceptions.UNNAMED));
+        }
+        return RejectionSummary.returning(result.asFact());
     }
 
     /** Returns the methods behind a call that may return a count, although nothing in the call shows a claim. */

@@ -20,6 +20,7 @@ import dev.fencing.code.value.Callee;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -122,12 +123,12 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
     private boolean leadsToHandler(Member start, String job) {
         Predicate<Member> handles = each ->
                 each.className().equals(job) || callee(each).parameterTypes().contains(job);
-        return Worklist.closure(
-                        List.of(start),
-                        each -> handles.test(each) ? Stream.empty() : givenParameter(graph().body(each)))
-                .stream()
-                .anyMatch(handles.and(
-                        each -> summaries.rejection(callee(each)).result().isPresent()));
+        Set<Member> reached = Worklist.closure(
+                List.of(start), each -> handles.test(each) ? Stream.empty() : givenParameter(graph().body(each)));
+        return reached.stream()
+                .filter(handles)
+                .map(each -> summaries.rejection(callee(each), StaticType.ANY))
+                .anyMatch(rejection -> rejection.result().isPresent());
     }
 
     private Stream<Member> givenParameter(TypedBody in) {

@@ -139,10 +139,6 @@ public final class MethodSummaries {
                 || callee.parameterTypes().stream().anyMatch(EpochFields.of(module)::holdsClaim);
     }
 
-    RejectionSummary rejection(Callee callee) {
-        return rejection(callee, StaticType.ANY);
-    }
-
     /** The same on an object of some type. A template method then has only the steps of that subclass. */
     RejectionSummary rejection(Callee callee, StaticType receiver) {
         return rejections.get(new Target(callee, receiver)).stream()
@@ -204,7 +200,8 @@ public final class MethodSummaries {
                 && !implementations.isEmpty()
                 && !callee.signals()
                 && implementations.stream()
-                        .allMatch(each -> !rejection(each).equals(RejectionSummary.NONE) || hasEffect(each));
+                        .allMatch(each ->
+                                !rejection(each, StaticType.ANY).equals(RejectionSummary.NONE) || hasEffect(each));
         // A class's answer must be tested even if a lambda may implement the method too.
         Stream<Callee> possible = Callee.COUNTS.contains(callee.result())
                 ? module.methods().namedBodies(callee).stream()

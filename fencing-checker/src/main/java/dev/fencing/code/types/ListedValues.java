@@ -54,6 +54,9 @@ public record ListedValues(BodyTypes types) {
                 known.add(call.arguments().get(0));
             }
         }
-        return known.stream().skip(position).findFirst().filter(value -> !new Repetition(types).repeats(bound, value));
+        return known.stream()
+                .skip(position)
+                .findFirst()
+                .filter(value -> !new Repetition(types).repeats(bound, value, false));
     }
 }

@@ -22,12 +22,10 @@ import java.util.stream.Stream;
 /** Decides whether one value may be used several times at one place. */
 record Repetition(BodyTypes types) {
 
-    /** Whether a loop, or a callback that may run many times, is around a use and not around its value. */
-    boolean repeats(Expression use, Expression value) {
-        return repeats(use, value, false);
-    }
-
-    /** The same, but {@code exceptInBatch} leaves out the loops and callbacks that pass over a collection. */
+    /**
+     * Whether a loop, or a callback that may run many times, is around a use and not around its value.
+     * {@code exceptInBatch} leaves out the loops and callbacks that pass over a collection.
+     */
     boolean repeats(Expression use, Expression value, boolean exceptInBatch) {
         BodySyntax syntax = types.syntax();
         Span made = syntax.variable(value).map(LocalVariable::span).orElse(value.span());

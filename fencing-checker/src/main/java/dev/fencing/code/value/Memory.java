@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** The store at the point being evaluated. A method shares it with the callees and lambdas evaluated within it. */
 public final class Memory {
 
+    /**
+     * An allocation site in its calling context: a position, and the expressions that were being evaluated around it.
+     */
+    record AllocationSite(Span at, @Nullable AllocationSite outer) {}
+
     private Store store = Store.EMPTY;
     private final List<Variable> shared = new ArrayList<>();
     private int lastId;

@@ -29,7 +29,7 @@ public final class Variable implements Mutable {
 
     private final Set<SqlUse> readers = new LinkedHashSet<>();
 
-    record Origin(AllocationSite site, Class<?> kind, String name, String type) {}
+    record Origin(Memory.AllocationSite site, Class<?> kind, String name, String type) {}
 
     private Variable(
             Memory memory, String name, String type, Span declared, Optional<Value> initial, Optional<Origin> origin) {

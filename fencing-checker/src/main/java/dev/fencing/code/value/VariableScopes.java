@@ -28,10 +28,6 @@ public final class VariableScopes {
         this.declarations = declarations;
     }
 
-    public Memory memory() {
-        return memory;
-    }
-
     public void open() {
         frames.push(new ArrayList<>());
     }

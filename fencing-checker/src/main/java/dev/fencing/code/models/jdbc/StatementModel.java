@@ -22,6 +22,7 @@ import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.TextExpression;
@@ -75,10 +76,7 @@ public final class StatementModel implements LibraryModel {
         boolean writesRow = operations.stream().anyMatch(Operation.WritesRow.class::isInstance);
         // A repository's @FencedWrite method is checked at its declaration, also if that is in another module.
         boolean fencedRepositoryMethod = operations.stream().anyMatch(Operation.WritesOwn.class::isInstance)
-                && body.callees()
-                        .of(call)
-                        .filter(callee -> callee.isFencedWrite())
-                        .isPresent();
+                && body.callees().of(call).filter(Callee::isFencedWrite).isPresent();
         if (!fencedRepositoryMethod && new InheritedWrites(body.module()).isCalled(body, call)) {
             generated.own(call);
         }

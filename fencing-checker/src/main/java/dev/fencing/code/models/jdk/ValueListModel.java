@@ -109,7 +109,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         boolean adds = owner.startsWith("java.util.")
                 && call.name().equals("add")
                 && call.arguments().size() == 1;
-        Optional<Variable> list = variable(call);
+        Optional<Variable> list = call.receiver().flatMap(body.variables()::find);
         if (!adds || list.isEmpty()) {
             return Optional.empty();
         }
@@ -206,10 +206,6 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
                 && owner.filter(type -> !isList(type) && !type.equals("java.util.stream.Stream"))
                         .isEmpty();
         return same ? Optional.of(receiver.in(List.of())) : Optional.empty();
-    }
-
-    private Optional<Variable> variable(Expression.Call call) {
-        return call.receiver().flatMap(body.variables()::find);
     }
 
     private Optional<Value> onTexts(Expression.Call call, Value.Row row, Value any) {

@@ -42,17 +42,13 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
     }
 
     @Override
-    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
-        return begun(call, operations);
-    }
-
-    @Override
     public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
-        return begun(LibraryModel.asCall(made), operations);
+        return onCall(LibraryModel.asCall(made), Optional.of(type), operations);
     }
 
     /** Evaluates the creation of a wrapper. */
-    Optional<Value> begun(Expression.Call call, List<Operation> operations) {
+    @Override
+    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
         // update(entity, wrapper) runs a statement, although an active record also names a table for a new wrapper.
         if (call.arguments().size() > 1 && operations.stream().anyMatch(Operation.RunsPart.class::isInstance)) {
             return Optional.empty();

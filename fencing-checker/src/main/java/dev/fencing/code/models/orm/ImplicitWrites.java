@@ -167,7 +167,8 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                                 + "() writes the queried table without an epoch predicate, and that table may be fenced.",
                         Optional.of("Use an explicit statement with the epoch predicate in a @FencedWrite method."),
                         query,
-                        FixKind.OTHER));
+                        FixKind.OTHER,
+                        Optional.empty()));
     }
 
     /**
