@@ -10,6 +10,7 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Tells the methods that only compute from those that depend on state, or change it. */
@@ -25,15 +26,10 @@ public record StatefulMethods(CallGraph graph) {
     }
 
     private boolean reachesState(Member method) {
-        return graph.module()
-                .shared(
-                        Stateful.class,
-                        "",
-                        () -> new Stateful(new Fixpoint<>(each -> Set.of(
-                                usesState(graph.body(each)) || callees(each).anyMatch(this::reachesState)))))
-                .methods()
-                .get(method)
-                .contains(true);
+        return holds(
+                "state",
+                method,
+                each -> usesState(graph.body(each)) || callees(each).anyMatch(this::reachesState));
     }
 
     public Stream<Member> callees(Member method) {
@@ -43,14 +39,16 @@ public record StatefulMethods(CallGraph graph) {
 
     /** Whether a method, or one that it calls, may change its receiver, an argument, or an object in those. */
     public boolean changesObject(Member method) {
-        return graph.module()
+        return holds("changes", method, each -> changesOperand(graph.body(each)));
+    }
+
+    private boolean holds(String question, Member method, Predicate<Member> equation) {
+        Stateful answers = graph.module()
                 .shared(
                         Stateful.class,
-                        "changes",
-                        () -> new Stateful(new Fixpoint<>(each -> Set.of(changesOperand(graph.body(each))))))
-                .methods()
-                .get(method)
-                .contains(true);
+                        question,
+                        () -> new Stateful(new Fixpoint<>(each -> Set.of(equation.test(each)))));
+        return answers.methods().get(method).contains(true);
     }
 
     private boolean changesOperand(TypedBody body) {

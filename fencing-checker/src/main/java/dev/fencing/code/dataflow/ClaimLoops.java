@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -22,6 +21,7 @@ record ClaimLoops(MethodState body) {
     /** Records such a loop or lambda. {@code elements} declares the variables that receive an element. */
     void check(List<?> elements, Statement iteration, Span at) {
         BodySyntax syntax = body.types().syntax();
+        EpochFields epochs = EpochFields.of(body.module());
         Set<Object> own = Collections.newSetFromMap(new IdentityHashMap<>());
         own.addAll(elements);
         List<Expression> values = new ArrayList<>();
@@ -59,9 +59,11 @@ record ClaimLoops(MethodState body) {
                                         && (isClaim(variable) || holdsClaim(variable)))
                                 .or(() -> body.types()
                                         .field(name)
-                                        .map(field -> EpochFields.of(body.module())
-                                                        .holdsEpoch(field)
-                                                || holdsClaim(body.types().of(name))))
+                                        .map(field -> epochs.holdsEpoch(field)
+                                                || body.types()
+                                                        .of(name)
+                                                        .filter(epochs::holdsClaim)
+                                                        .isPresent()))
                                 .orElse(false))) {
             body.claimLoops().add(at);
         }
@@ -107,9 +109,5 @@ record ClaimLoops(MethodState body) {
     private boolean calls(Expression value, Predicate<Callee> wanted) {
         return value instanceof Expression.Call
                 && body.callees().of(value).filter(wanted).isPresent();
-    }
-
-    private boolean holdsClaim(Optional<String> type) {
-        return type.filter(EpochFields.of(body.module())::holdsClaim).isPresent();
     }
 }

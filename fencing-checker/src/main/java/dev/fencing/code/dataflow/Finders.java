@@ -2,7 +2,6 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Names;
@@ -10,13 +9,13 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.DatabaseCallers;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.rule.context.Provenance;
-import dev.fencing.text.Expansion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,10 +31,7 @@ record Finders(MethodState body) {
                         || EpochTypes.of(module).isMapperMethod(callee.owner(), callee.name())
                         || module.methods().signature(callee).stream()
                                 .anyMatch(member -> new MapperInterfaces(module).isMapper(member.in())
-                                        || member.method().annotations().stream()
-                                                .anyMatch(each -> SqlAnnotations.holding(
-                                                                module.qualified(each.type(), member.in()), false)
-                                                        .isPresent())));
+                                        || new DatabaseCallers(module).hasSql(member)));
     }
 
     /**
@@ -49,10 +45,11 @@ record Finders(MethodState body) {
         List<Expression> arguments = Trees.chain(call).stream()
                 .flatMap(each -> each.arguments().stream())
                 .toList();
+        EpochObjects objects = new EpochObjects(body.module());
         boolean mapsClass = arguments.stream()
                 .flatMap(each -> Trees.expressionsIn(each).stream())
-                .anyMatch(each -> each instanceof Expression.ClassLiteral type
-                        && new EpochObjects(body.module()).carries(body.qualified(type.type())));
+                .anyMatch(each ->
+                        each instanceof Expression.ClassLiteral type && objects.carries(body.qualified(type.type())));
         if (queries.stream()
                 .filter(each -> !readsAnyEpoch(each.use()))
                 .flatMap(each -> each.use().allBound(body.module().sql()))
@@ -62,9 +59,7 @@ record Finders(MethodState body) {
             return !queries.isEmpty()
                     && arguments.stream()
                             .anyMatch(each -> values.apply(each).isForeign()
-                                    || new EpochObjects(body.module())
-                                            .foreign(values.apply(each))
-                                            .isPresent());
+                                    || objects.foreign(values.apply(each)).isPresent());
         }
         return !queries.isEmpty()
                 ? arguments.stream().map(values).noneMatch(Value::isBeanWithClaim)
@@ -94,11 +89,8 @@ record Finders(MethodState body) {
     /** A query such as {@code WHERE lease_epoch >= ?} is given the claim's epoch, and still returns others. */
     private boolean readsAnyEpoch(SqlUse use) {
         return EpochTypes.of(body.module()).tables().stream()
-                .anyMatch(table -> Expansion.of(use.text()).stream()
-                        .flatMap(
-                                text -> EpochQuery.of(
-                                        body.module().sql().parse(text.atUse()).tokens(), table)
-                                        .stream())
+                .anyMatch(table -> use.parsed(body.module().sql())
+                        .flatMap(sql -> EpochQuery.of(sql.tokens(), table).stream())
                         .anyMatch(query ->
                                 !query.labels().isEmpty() && !query.equalities().containsKey(table.epochColumn())));
     }

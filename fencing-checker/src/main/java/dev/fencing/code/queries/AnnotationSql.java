@@ -13,6 +13,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
@@ -84,12 +85,8 @@ public record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) 
                     if (message) {
                         use.mark(SqlUse.Trait.MESSAGE);
                     }
-                    method.ifPresent(declared -> StatementParameters.bind(
-                            use,
-                            module,
-                            evaluator.body().place().in(),
-                            evaluator.body().place().epochs(),
-                            declared));
+                    method.ifPresent(declared ->
+                            StatementParameters.bind(use, module, place().in(), place().epochs(), declared));
                     if (holding.isPresent() && method.filter(Method::isVoid).isPresent()) {
                         use.discardCount(annotation.span());
                     }
@@ -100,13 +97,13 @@ public record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) 
 
     /** Whether a value is more than the one word by which a statement is found in a file. */
     private boolean isStatement(Expression value) {
-        List<String> texts = module.strings(value, evaluator.body().place().in());
+        List<String> texts = module.strings(value, place().in());
         return texts.isEmpty() || texts.stream().anyMatch(text -> !text.strip().matches("\\S*"));
     }
 
     /** The SQL is checked in the provider method, but the mapper method must return the update count. */
     private void provided(Annotation annotation, Method method) {
-        boolean writes = evaluator.body().place().permission() instanceof Permission.FencedWrite;
+        boolean writes = place().permission() instanceof Permission.FencedWrite;
         if (writes && method.isVoid()) {
             evaluator.body().problems().add(Problem.returnsNoCount(annotation.span(), method.name()));
         }
@@ -122,9 +119,7 @@ public record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) 
 
                     if (holding.get().runner() == Runner.PROVIDER) {
                         uses.forEach(SqlUse.Trait.RUN_BY_PROVIDER::mark);
-                    } else if (NamedQueries.of(module)
-                            .isUsed(module.string(
-                                    annotation, "name", evaluator.body().place().in()))) {
+                    } else if (NamedQueries.of(module).isUsed(module.string(annotation, "name", place().in()))) {
                         uses.forEach(SqlUse.Trait.BOUND_ELSEWHERE::mark);
                     }
                 }
@@ -174,5 +169,9 @@ public record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) 
             parts.add(line);
         }
         return evaluator.read(new Expression.Concatenation(array.span(), parts, Facts.NONE));
+    }
+
+    private EnclosingMember place() {
+        return evaluator.body().place();
     }
 }

@@ -26,7 +26,6 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.proof.claim.ClaimOutput;
 import dev.fencing.rule.parse.StatementKinds;
-import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -168,9 +167,7 @@ public final class BodyCalls implements CallFacts {
      */
     private RejectionSummary ofReturnedRows(Expression call, SqlUse use) {
         if (use.library().filter(QueryResults::isReactive).isPresent()
-                || !Expansion.of(use.text()).stream()
-                        .map(each -> body.module().sql().parse(each.atUse()))
-                        .allMatch(StatementKinds::returnsOnlyWrittenRows)) {
+                || !use.parsed(body.module().sql()).allMatch(StatementKinds::returnsOnlyWrittenRows)) {
             return RejectionSummary.returning(Fact.OPAQUE);
         }
         NoRow result = NoRow.ofLibrary(

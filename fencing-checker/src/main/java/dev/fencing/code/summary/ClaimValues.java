@@ -16,7 +16,6 @@ import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.Expansion;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -46,10 +45,8 @@ public final class ClaimValues implements LockedValues.Evaluated {
 
     /** Returns the value of a parameter, which is identified as in {@link dev.fencing.rule.Bindings#boundTo}. */
     public Optional<BoundValue> boundTo(SqlUse use, String name, int ordinal) {
-        List<Placeholders> forms = Expansion.of(use.text()).stream()
-                .map(each -> Placeholders.in(parse(each.atUse())))
-                .distinct()
-                .toList();
+        List<Placeholders> forms =
+                use.parsed(body.module().sql()).map(Placeholders::in).distinct().toList();
         // With optional parts, only a name identifies a parameter.
         if (forms.isEmpty() || (forms.size() > 1 && name.isEmpty())) {
             return Optional.empty();

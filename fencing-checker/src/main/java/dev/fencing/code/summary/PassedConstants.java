@@ -222,11 +222,7 @@ public final class PassedConstants {
                     : List.of();
         }
         Stream<Mention> ofField = types.field(value).filter(each -> each.field().isFinal()).stream()
-                .flatMap(each -> each.field().initializer().stream()
-                        .map(initial -> new Mention(
-                                BodyTypes.in(module, each.in(), Optional.empty())
-                                        .member(),
-                                initial)));
+                .flatMap(each -> new Usages(module).initialValue(each).stream());
         return (own.isEmpty() ? ofField : own.stream().map(each -> new Mention(member, each)))
                 .map(each -> new Source(each, false, conversion))
                 .toList();

@@ -81,6 +81,12 @@ public final class Callees {
                         && !each.equals(callee));
     }
 
+    /** Returns the callee, unless the call may as well name another overload. */
+    public Optional<Callee> unambiguous(Expression.Call call) {
+        return of(call).filter(
+                        callee -> ambiguousOverloads(call, callee).findAny().isEmpty());
+    }
+
     /**
      * If no overload fits, the call is one of a library's inherited method, or else the code is incomplete, and the
      * nearest overload says more than none.

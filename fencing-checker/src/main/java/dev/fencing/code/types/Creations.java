@@ -60,14 +60,7 @@ public record Creations(ProgramIndex module) {
         if (!same.isEmpty()) {
             return same.stream().map(each -> new Mention(value.member(), each)).toList();
         } else if (value.at() instanceof Expression.Call call) {
-            return types.callees()
-                    .of(call)
-                    .filter(callee -> types.callees()
-                            .ambiguousOverloads(call, callee)
-                            .findAny()
-                            .isEmpty())
-                    .map(this::results)
-                    .orElse(List.of());
+            return types.callees().unambiguous(call).map(this::results).orElse(List.of());
         }
         Optional<LocalVariable> variable = syntax.variable(value.at());
         if (variable.isEmpty()) {

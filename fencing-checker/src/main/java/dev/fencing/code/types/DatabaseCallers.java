@@ -48,7 +48,7 @@ public record DatabaseCallers(ProgramIndex module) {
                                                 .isPresent()));
     }
 
-    private boolean hasSql(Member method) {
+    public boolean hasSql(Member method) {
         return method.method().annotations().stream()
                 .anyMatch(each -> SqlAnnotations.holding(module.qualified(each.type(), method.in()), false)
                         .isPresent());

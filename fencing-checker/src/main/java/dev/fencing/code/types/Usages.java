@@ -129,17 +129,15 @@ public record Usages(ProgramIndex module) {
                 .flatMap(variable -> syntax.sources().assigned(variable).stream())
                 .map(value -> new Mention(use.member(), value));
         Stream<Mention> fields = types(use).ownField(use.at()).stream()
-                .flatMap(field -> Stream.concat(
-                        field
-                                .field()
-                                .initializer()
-                                .map(value -> new Mention(
-                                        BodyTypes.in(module, field.in(), Optional.empty())
-                                                .member(),
-                                        value))
-                                .stream(),
-                        writes(field).stream()));
+                .flatMap(field -> Stream.concat(initialValue(field).stream(), writes(field).stream()));
         return Stream.concat(local, fields);
+    }
+
+    public Optional<Mention> initialValue(KnownField field) {
+        return field.field()
+                .initializer()
+                .map(value -> new Mention(
+                        BodyTypes.in(module, field.in(), Optional.empty()).member(), value));
     }
 
     /**

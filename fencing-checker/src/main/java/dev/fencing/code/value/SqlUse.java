@@ -6,6 +6,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.WriteSite.Effect;
 import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.BoundValue;
@@ -165,6 +166,11 @@ public final class SqlUse {
 
     public TextExpression text() {
         return text;
+    }
+
+    /** Returns the possible values of the text, parsed. */
+    public Stream<ParsedSql> parsed(SqlParser parser) {
+        return Expansion.of(text).stream().map(each -> parser.parse(each.atUse()));
     }
 
     /** The answer is kept, because the finding of each value asks for it. */
@@ -359,8 +365,8 @@ public final class SqlUse {
         }
         return Stream.concat(
                 named.all().values().stream(),
-                Expansion.of(text).stream()
-                        .map(sql -> Placeholders.in(parser.parse(sql.atUse())))
+                parsed(parser)
+                        .map(Placeholders::in)
                         .distinct()
                         .flatMap(parameters -> IntStream.rangeClosed(1, parameters.count())
                                 .boxed()

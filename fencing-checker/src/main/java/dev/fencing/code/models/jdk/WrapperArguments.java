@@ -8,7 +8,6 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -85,8 +84,7 @@ public final class WrapperArguments {
     }
 
     private boolean takes(SqlUse use, int values) {
-        return Expansion.of(use.text()).stream()
-                .map(each -> body.module().sql().parse(each.atUse()))
+        return use.parsed(body.module().sql())
                 .allMatch(text -> Placeholders.in(text).count() == values);
     }
 }

@@ -3,10 +3,8 @@ package dev.fencing.code.models.mybatis;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.MyBatis;
 import dev.fencing.code.library.MyBatisPlus;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -67,8 +65,7 @@ public record InheritedWrites(ProgramIndex module) {
                 && !isImplemented(in, method)
                 && method.annotations().stream()
                         .map(each -> module.qualified(each.type(), in))
-                        .noneMatch(each -> MyBatis.isProvider(each)
-                                || SqlAnnotations.holding(each, false).isPresent());
+                        .noneMatch(MapperInterfaces::givesSql);
     }
 
     /**

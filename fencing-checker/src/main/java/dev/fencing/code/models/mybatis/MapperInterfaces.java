@@ -31,8 +31,12 @@ public record MapperInterfaces(ProgramIndex module) {
                 && !MyBatisPlus.writes(method.name())
                 && method.annotations().stream()
                         .map(each -> module.names(file).qualified(each.type(), ""))
-                        .noneMatch(each -> MyBatis.isProvider(each)
-                                || SqlAnnotations.holding(each, false).isPresent());
+                        .noneMatch(MapperInterfaces::givesSql);
+    }
+
+    static boolean givesSql(String annotation) {
+        return MyBatis.isProvider(annotation)
+                || SqlAnnotations.holding(annotation, false).isPresent();
     }
 
     /**

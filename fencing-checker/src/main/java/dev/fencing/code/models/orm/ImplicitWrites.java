@@ -32,6 +32,7 @@ import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Records writes whose SQL a library generates from an entity or a table name. */
@@ -138,11 +139,10 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
 
     /** Records a write through an updatable result set. */
     public void row(Expression.Call call) {
-        Optional<TextExpression> query = call.receiver()
-                .filter(Expression.Name.class::isInstance)
-                .map(evaluator::read)
-                .filter(Value.Read.class::isInstance)
-                .map(value -> ((Value.Read) value).query());
+        Optional<TextExpression> query = call.receiver().orElse(null) instanceof Expression.Name rows
+                        && evaluator.read(rows) instanceof Value.Read read
+                ? Optional.of(read.query())
+                : Optional.empty();
         Optional<TableName> table =
                 query.flatMap(text -> ReadTables.only(text, body.module().sql()));
         if (table.isPresent()) {
@@ -177,27 +177,22 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
      */
     public void own(Expression.Call call) {
         StaticType type = body.callees().calledOn(call);
+        Predicate<StaticType> isOtherRepository = each -> !each.name().equals(type.name())
+                && new Repositories(body.module()).entity(each).isPresent();
         boolean unknown = body.callees()
                 .ownerOrSelf(call)
                 .filter(owner -> !owner.equals(Names.OBJECT))
                 .isEmpty();
         // Kotlin casts a choice of repositories to their raw supertype, which could be that of any table.
-        boolean isChoice = body.file().isKotlin()
-                && body.types()
-                        .alternatives(body.types().receiver(call))
-                        .map(body.types()::type)
-                        .allMatch(each -> !each.name().equals(type.name())
-                                && new Repositories(body.module()).entity(each).isPresent());
+        boolean isChoice = body.file().isKotlin() && receivers(call).allMatch(isOtherRepository);
         if (!isChoice) {
             own(unknown ? StaticType.of(UpdatableRecords.ANY) : type, call.span(), call.name());
         }
-        body.types()
-                .alternatives(body.types().receiver(call))
-                .map(body.types()::type)
-                .distinct()
-                .filter(each -> !each.name().equals(type.name())
-                        && new Repositories(body.module()).entity(each).isPresent())
-                .forEach(each -> own(each, call.span(), call.name()));
+        receivers(call).distinct().filter(isOtherRepository).forEach(each -> own(each, call.span(), call.name()));
+    }
+
+    private Stream<StaticType> receivers(Expression.Call call) {
+        return body.types().alternatives(body.types().receiver(call)).map(body.types()::type);
     }
 
     /** Records a write by a repository, an active record or a data access object. */

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import java.util.stream.Stream;
 
 /** Recognises the calls that empty JPA's persistence context. */
 public final class PersistenceContextCalls {
@@ -13,11 +14,7 @@ public final class PersistenceContextCalls {
     /** Whether a call may detach entities, so that their changes are lost and the next query loads them again. */
     public static boolean isClearedBy(TypedBody body, Expression.Call call) {
         return (ManagedEntities.isSession(body.owner(call)) && ManagedEntities.detaches(call.name()))
-                || body.targets(call).stream()
-                        .flatMap(each -> each.method().annotations().stream())
-                        .anyMatch(each -> each.value("clearAutomatically")
-                                .filter(value -> !Trees.isLiteral(value, "false"))
-                                .isPresent());
+                || settings(body, call, "clearAutomatically").anyMatch(value -> !Trees.isLiteral(value, "false"));
     }
 
     /** Whether it certainly detaches all of them. */
@@ -32,10 +29,12 @@ public final class PersistenceContextCalls {
     }
 
     private static boolean isSet(TypedBody body, Expression.Call call, String setting) {
+        return settings(body, call, setting).anyMatch(value -> Trees.isLiteral(value, "true"));
+    }
+
+    private static Stream<Expression> settings(TypedBody body, Expression.Call call, String name) {
         return body.targets(call).stream()
                 .flatMap(each -> each.method().annotations().stream())
-                .anyMatch(each -> each.value(setting)
-                        .filter(value -> Trees.isLiteral(value, "true"))
-                        .isPresent());
+                .flatMap(each -> each.value(name).stream());
     }
 }

@@ -58,12 +58,7 @@ public record ReadOnlyQueries(ProgramIndex module) {
         int position = BodySyntax.position(call.arguments(), use.query());
         return use.in()
                 .callees()
-                .of(call)
-                .filter(callee -> use.in()
-                        .callees()
-                        .ambiguousOverloads(call, callee)
-                        .findAny()
-                        .isEmpty())
+                .unambiguous(call)
                 .flatMap(module.methods()::signature)
                 .filter(helper -> helper.method().isPrivate() && !helper.isCompiled())
                 .filter(helper -> position < helper.method().parameters().size())
