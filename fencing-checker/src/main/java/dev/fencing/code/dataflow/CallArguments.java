@@ -16,7 +16,6 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
@@ -113,8 +112,7 @@ final class CallArguments {
         boolean stored = body.place().method().isEmpty()
                 && owner.flatMap(body.module()::type).isPresent();
         if (!stored
-                && (body.place().permission() instanceof Permission.FencedWrite
-                        || values.stream().anyMatch(Value::isClaim))
+                && (body.place().isFencedWrite() || values.stream().anyMatch(Value::isClaim))
                 && owner.filter(type -> Libraries.ALL.knows(type) || type.startsWith("java."))
                         .isEmpty()) {
             texts.forEach(SqlUse.Trait.ESCAPES::mark);
@@ -205,7 +203,7 @@ final class CallArguments {
         MethodState evaluated = body.inlined().get(call);
         return evaluated != null
                 && !texts.isEmpty()
-                && (body.place().permission() instanceof Permission.FencedWrite || fillsPlaceholders(result))
+                && (body.place().isFencedWrite() || fillsPlaceholders(result))
                 && texts.stream().allMatch(use -> !use.isRun() && SqlValues.isWrite(new Value.Text(use.text())))
                 && evaluated.uses().stream().allMatch(sql -> sql.is(SqlUse.Trait.RETURNED));
     }
@@ -233,13 +231,11 @@ final class CallArguments {
         BodySyntax syntax = body.types().syntax();
         return syntax.variable(argument)
                 .map(LocalVariable::declaration)
-                .filter(declaration -> body.place()
-                                .method()
-                                .filter(method -> method.parameters().contains(declaration))
-                                .isPresent()
-                        || syntax.uses(declaration).stream()
-                                .anyMatch(use ->
-                                        use.span().start() > argument.span().end()))
+                .filter(declaration ->
+                        body.place().isMethod(method -> method.parameters().contains(declaration))
+                                || syntax.uses(declaration).stream()
+                                        .anyMatch(use -> use.span().start()
+                                                > argument.span().end()))
                 .isPresent();
     }
 

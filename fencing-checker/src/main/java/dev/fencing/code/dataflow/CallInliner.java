@@ -19,7 +19,6 @@ import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Wrapper;
-import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -60,7 +59,7 @@ final class CallInliner {
         // Most methods that return a string are getters of run-time data. One evaluation shows that for all callers.
         boolean summarized = TEXTS.contains(callee.result())
                 && !body.evaluation().seeksNames()
-                && !(body.place().permission() instanceof Permission.FencedWrite)
+                && !body.place().isFencedWrite()
                 && values.stream()
                         .allMatch(value -> value instanceof Value.Plain plain
                                 && !plain.isClaim()
@@ -271,8 +270,7 @@ final class CallInliner {
 
     /** Whether the callee may handle an epoch. Lists, maps and beans matter only in code that has a claim. */
     private boolean matters(List<Value> values) {
-        if (body.place().permission() instanceof Permission.FencedWrite
-                || values.stream().anyMatch(Value::isClaim)) {
+        if (body.place().isFencedWrite() || values.stream().anyMatch(Value::isClaim)) {
             return true;
         }
         return (object.isPresent() || values.stream().anyMatch(Sequences::isRow)) && hasClaim();
@@ -337,7 +335,6 @@ final class CallInliner {
     }
 
     private boolean isArray(Expression argument, Value value) {
-        return Sequences.isList(value)
-                || body.types().of(argument).filter(type -> type.endsWith("[]")).isPresent();
+        return Sequences.isList(value) || body.types().hasType(argument, type -> type.endsWith("[]"));
     }
 }

@@ -132,10 +132,7 @@ final class CallOrigins {
                 Provenance.foreign(Names.simple(type), evaluator.written(made.span())), body.seen(made.span()));
         if (always
                 && made instanceof Expression.New created
-                && body.callees()
-                        .of(created)
-                        .filter(each -> !each.epochs().isEmpty())
-                        .isPresent()
+                && body.callees().calls(created, each -> !each.epochs().isEmpty())
                 && objects.epochFields(type).isEmpty()) {
             // The constructor has put the epoch into an object of its own.
             objects.nested(type).forEach(field -> bean.change(entries -> entries.put(field, other)));

@@ -60,10 +60,7 @@ record ClaimLoops(MethodState body) {
                                 .or(() -> body.types()
                                         .field(name)
                                         .map(field -> epochs.holdsEpoch(field)
-                                                || body.types()
-                                                        .of(name)
-                                                        .filter(epochs::holdsClaim)
-                                                        .isPresent()))
+                                                || body.types().hasType(name, epochs::holdsClaim)))
                                 .orElse(false))) {
             body.claimLoops().add(at);
         }
@@ -107,7 +104,6 @@ record ClaimLoops(MethodState body) {
     }
 
     private boolean calls(Expression value, Predicate<Callee> wanted) {
-        return value instanceof Expression.Call
-                && body.callees().of(value).filter(wanted).isPresent();
+        return value instanceof Expression.Call && body.callees().calls(value, wanted);
     }
 }

@@ -170,10 +170,7 @@ public record EpochResults(ProgramIndex module) {
                     .anyMatch(end ->
                             body.executedBy(end).stream().anyMatch(each -> each.outcome() == Operation.Outcome.COUNT)
                                     || (end instanceof Expression.Call
-                                            && body.callees()
-                                                    .of(end)
-                                                    .filter(each -> each.claims() && isCount(each))
-                                                    .isPresent()));
+                                            && body.callees().calls(end, each -> each.claims() && isCount(each))));
         });
     }
 }

@@ -140,10 +140,7 @@ record Escapes(MethodState body) {
         return body.types().syntax().isUsed(call)
                 && Callbacks.flow(call.name()) != Callbacks.Flow.MEASURE
                 && !call.name().matches("toString|.*Match")
-                && body.types()
-                        .of(call)
-                        .filter(type -> type.matches("[a-z]+") || Names.isTextType(type))
-                        .isEmpty();
+                && !body.types().hasType(call, type -> type.matches("[a-z]+") || Names.isTextType(type));
     }
 
     private Optional<Member> source(BodyTypes types, Expression.Call call) {

@@ -60,7 +60,7 @@ record FieldOrigins(MethodState body, EpochTypes types, EpochObjects objects) {
                         .filter(each -> each.isForeign()
                                 && result.isClaim()
                                 && callee.filter(Callee::claims).isEmpty()
-                                && !body.types().of(call).filter(Names::isToken).isPresent()
+                                && !body.types().hasType(call, Names::isToken)
                                 && callee.filter(known ->
                                                 ClaimCallers.of(body.module()).has(known.name()))
                                         .isEmpty()))

@@ -15,7 +15,6 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.context.Provenance;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.Formats;
@@ -181,7 +180,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         // A method that may not write has already been reported for passing the statement on.
         boolean mayWrite = body.place().method().isEmpty()
                 || body.isInlined()
-                || body.place().permission() instanceof Permission.FencedWrite;
+                || body.place().isFencedWrite();
         if (!kept) {
             return Optional.empty();
         }

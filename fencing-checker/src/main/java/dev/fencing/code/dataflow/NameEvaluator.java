@@ -46,10 +46,7 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                 .flatMap(object -> object.entries().get(Trees.nameOf(name)));
         if (tracked.isPresent()
                 && (tracked.get().source() instanceof Provenance.Claim
-                        || body.types()
-                                .of(name)
-                                .filter(EpochTypes.of(body.module())::holdsEpoch)
-                                .isPresent())) {
+                        || body.types().hasType(name, EpochTypes.of(body.module())::holdsEpoch))) {
             Value.Plain value = new Value.Plain(tracked.get().source());
             return body.receiver().fields().isPresent()
                     ? value.passedAt(tracked.get().at())
@@ -106,7 +103,7 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             return constant(
                     evaluator.written(name.span()), name.facts().constant().get(), name);
         }
-        return body.types().of(name).filter(Names::isToken).isPresent() ? Value.claim() : evaluator.opaque(name);
+        return body.types().hasType(name, Names::isToken) ? Value.claim() : evaluator.opaque(name);
     }
 
     private static Value constant(String name, String text, Expression use) {

@@ -64,7 +64,7 @@ record OperatorEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             sum = sum.flatMap(before -> value.number().map(next -> before + next));
             isText |= value instanceof Value.Text
                     || value instanceof Value.DeclaredText
-                    || body.types().of(part).filter("java.lang.String"::equals).isPresent();
+                    || body.types().hasType(part, "java.lang.String"::equals);
             joined = joined.then(evaluator.text(value, part.span()));
         }
         return isText

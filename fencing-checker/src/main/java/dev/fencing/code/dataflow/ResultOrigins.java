@@ -91,8 +91,7 @@ record ResultOrigins(
                 .flatMap(body.types().syntax()::chain)
                 .flatMap(each -> each instanceof Expression.Call step ? Stream.of(step) : Stream.empty())
                 .toList();
-        if (sources.stream()
-                .anyMatch(each -> body.callees().of(each).filter(Callee::claims).isPresent())) {
+        if (sources.stream().anyMatch(each -> body.callees().calls(each, Callee::claims))) {
             return Optional.empty();
         } else if (arguments.size() == 1 && sources.stream().anyMatch(new Finders(body)::isRepository)) {
             return foreign(call, type);

@@ -136,10 +136,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
         return IntStream.range(0, values.size())
                 .anyMatch(i -> values.get(i).isClaim()
                         || (values.get(i) instanceof Value.Plain
-                                && body.types()
-                                        .of(arguments.get(i))
-                                        .filter(EpochFields.of(body.module())::holdsClaim)
-                                        .isPresent()));
+                                && body.types().hasType(arguments.get(i), EpochFields.of(body.module())::holdsClaim)));
     }
 
     /** Evaluates the object whose field an expression denotes, and returns it if it is tracked. */
@@ -184,10 +181,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
             return values;
         }
         return IntStream.range(0, values.size())
-                .mapToObj(i -> body.types()
-                                .of(call.arguments().get(i))
-                                .filter(this::hasMutableLong)
-                                .isPresent()
+                .mapToObj(i -> body.types().hasType(call.arguments().get(i), this::hasMutableLong)
                         ? track(call.arguments().get(i), values.get(i))
                         : values.get(i))
                 .toList();

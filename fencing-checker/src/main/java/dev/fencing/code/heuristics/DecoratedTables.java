@@ -46,9 +46,7 @@ public record DecoratedTables(ProgramIndex module) {
                         && values.get(0) instanceof Value.Plain plain
                         && plain.parameter().isPresent()
                         && isOfTable(call.name())
-                        && types.of(call.arguments().get(0))
-                                .filter(Names::isTextType)
-                                .isPresent()
+                        && types.hasType(call.arguments().get(0), Names::isTextType)
                         && isUsedAsName(call, types)
                 ? Optional.of(decorated(new TextExpression.Hole(call.span().start(), plain.parameter()), call))
                 : Optional.empty();

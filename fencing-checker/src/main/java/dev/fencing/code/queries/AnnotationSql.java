@@ -24,7 +24,6 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +102,7 @@ public record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) 
 
     /** The SQL is checked in the provider method, but the mapper method must return the update count. */
     private void provided(Annotation annotation, Method method) {
-        boolean writes = place().permission() instanceof Permission.FencedWrite;
+        boolean writes = place().isFencedWrite();
         if (writes && method.isVoid()) {
             evaluator.body().problems().add(Problem.returnsNoCount(annotation.span(), method.name()));
         }

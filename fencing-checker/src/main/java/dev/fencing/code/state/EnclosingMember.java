@@ -7,6 +7,7 @@ import dev.fencing.rule.JavaPlace.Permission;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The method, initializer or field that is being evaluated.
@@ -40,6 +41,15 @@ public record EnclosingMember(
 
     public String className() {
         return in.type().qualifiedName();
+    }
+
+    /** Whether this is a method that passes a test. */
+    public boolean isMethod(Predicate<Method> wanted) {
+        return method.filter(wanted).isPresent();
+    }
+
+    public boolean isFencedWrite() {
+        return permission instanceof Permission.FencedWrite;
     }
 
     public Optional<Member> member() {

@@ -4,7 +4,6 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Memory;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.JavaPlace.Permission;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +38,7 @@ public final class Evaluation {
 
     Evaluation(EnclosingMember place, boolean seeksNames) {
         this.seeksNames = seeksNames;
-        proves = place.claims()
-                || place.permission() instanceof Permission.FencedWrite
-                || !place.epochs().isEmpty();
+        proves = place.claims() || place.isFencedWrite() || !place.epochs().isEmpty();
         remaining = proves || seeksNames ? CALLEE_STEPS_FOR_PROOFS : CALLEE_STEPS;
     }
 

@@ -400,9 +400,7 @@ public final class MethodState {
 
     /** Most string helpers outside a fenced write build no SQL, so fewer levels of them are evaluated. */
     public boolean mayInlineString() {
-        return depth < MAX_STRING_DEPTH
-                || evaluation.seeksNames()
-                || place.permission() instanceof Permission.FencedWrite;
+        return depth < MAX_STRING_DEPTH || evaluation.seeksNames() || place.isFencedWrite();
     }
 
     public boolean isInlined() {

@@ -355,10 +355,7 @@ public final class BodyCalls implements CallFacts {
 
     @Override
     public boolean returnsVoidFunction() {
-        return body.place()
-                .method()
-                .filter(method -> returnsNothing(body.qualified(method.result())))
-                .isPresent();
+        return body.place().isMethod(method -> returnsNothing(body.qualified(method.result())));
     }
 
     private boolean returnsNothing(String functionalType) {

@@ -27,6 +27,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -107,6 +108,11 @@ public final class BodyTypes {
 
     public Optional<String> of(LocalVariable variable) {
         return name(type(variable));
+    }
+
+    /** Whether the type of a value is known and passes a test. */
+    public boolean hasType(Expression value, Predicate<String> wanted) {
+        return of(value).filter(wanted).isPresent();
     }
 
     /** A guess counts only where it leads to more code that may write. */

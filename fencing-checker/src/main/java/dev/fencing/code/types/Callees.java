@@ -25,6 +25,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Resolves the method that a call names, and what the library tables say about it. */
@@ -50,6 +51,11 @@ public final class Callees {
             resolved.put(call, known);
         }
         return known;
+    }
+
+    /** Whether the callee is known and passes a test. */
+    public boolean calls(Expression call, Predicate<Callee> wanted) {
+        return of(call).filter(wanted).isPresent();
     }
 
     /** Returns the constructor that {@code super(…)} or {@code this(…)} calls. */
@@ -212,8 +218,7 @@ public final class Callees {
 
     /** Whether the sources have a body for a call. That body then decides what the call does, and not its name. */
     public boolean hasBody(Expression call) {
-        return of(call).filter(callee -> !module.methods().namedBodies(callee).isEmpty())
-                .isPresent();
+        return calls(call, callee -> !module.methods().namedBodies(callee).isEmpty());
     }
 
     /** Returns the declaration of a callee, if the sources have it with a body. */
@@ -295,7 +300,7 @@ public final class Callees {
         return (call.receiver().orElse(null) instanceof Expression.Name name
                         && NonSqlMethods.isLoggerCall(name.name(), call.name())
                         && !types.syntax().isReference(call)
-                        && of(call).filter(this::doesMoreThanLog).isEmpty())
+                        && !calls(call, this::doesMoreThanLog))
                 || operations(call).contains(new Operation.Logs());
     }
 

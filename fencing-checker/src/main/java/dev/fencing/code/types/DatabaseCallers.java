@@ -42,10 +42,7 @@ public record DatabaseCallers(ProgramIndex module) {
                 .anyMatch(body -> body.syntax().calls().stream()
                         .anyMatch(
                                 call -> body.callees().operations(call).stream().anyMatch(Operation::isSink)
-                                        || body.callees()
-                                                .of(call)
-                                                .filter(this::reachesStatement)
-                                                .isPresent()));
+                                        || body.callees().calls(call, this::reachesStatement)));
     }
 
     public boolean hasSql(Member method) {

@@ -87,9 +87,7 @@ public final class FreshValues {
     /** {@code Uuids.toBytes(ticket)}, whose class may be missing. */
     private static boolean isCodec(BodyTypes types, Expression.Call call) {
         return (call.receiver().isEmpty() || types.isStatic(call))
-                && types.of(call.arguments().get(0))
-                        .filter(type -> type.endsWith("UUID"))
-                        .isPresent()
+                && types.hasType(call.arguments().get(0), type -> type.endsWith("UUID"))
                 && types.of(call).map("byte[]"::equals).orElse(true);
     }
 

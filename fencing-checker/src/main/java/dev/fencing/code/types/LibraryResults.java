@@ -191,7 +191,7 @@ record LibraryResults(BodyTypes types) {
                                 || LibraryTypes.returnsRecords(call.name(), false)
                                 || call.name().equals("into"))
                         && name.matches("\\p{Lu}[\\p{Lu}\\p{Digit}_]*")
-                        && types.of(table).filter(Names::isTextType).isEmpty())
+                        && !types.hasType(table, Names::isTextType))
                 .map(name -> StaticType.of(StoredRecords.named(name)))
                 .map(row -> many ? StaticType.listOf(row) : row);
     }

@@ -55,12 +55,10 @@ record BuilderTargets(MethodState body, Evaluator evaluator) {
     private boolean isHelper(Expression table) {
         return table instanceof Expression.Name name
                 && body.place()
-                        .method()
-                        .filter(method ->
+                        .isMethod(method ->
                                 QueryDsl.begins(body.qualified(method.result())).isPresent()
                                         && method.parameters().stream()
-                                                .anyMatch(each -> each.name().equals(name.name())))
-                        .isPresent();
+                                                .anyMatch(each -> each.name().equals(name.name())));
     }
 
     /** Returns the statement that a call starts. */

@@ -138,11 +138,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
     /** Assigns one column, a row of columns or a map. The columns of a record are unknown. */
     private void assigned(List<Expression> arguments, Value.Building building, Span at) {
         List<Expression> columns = arguments.isEmpty() ? List.of() : row(arguments.get(0));
-        boolean many = !arguments.isEmpty()
-                && body.types()
-                        .of(arguments.get(0))
-                        .filter(ValueListModel::isList)
-                        .isPresent();
+        boolean many = !arguments.isEmpty() && body.types().hasType(arguments.get(0), ValueListModel::isList);
         if (arguments.size() == 2 && columns.isEmpty() && !many) {
             assign(building, fragment(arguments.get(0)), value(arguments.get(1)));
             return;

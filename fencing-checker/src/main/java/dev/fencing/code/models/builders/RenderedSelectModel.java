@@ -47,7 +47,7 @@ public record RenderedSelectModel(MethodState body, Evaluator evaluator) impleme
     private boolean isSelect(Expression query) {
         BodySyntax syntax = body.types().syntax();
         for (Expression at : syntax.chain(query).toList()) {
-            if (body.types().of(at).filter(Jooq::isSelect).isPresent()
+            if (body.types().hasType(at, Jooq::isSelect)
                     || (at instanceof Expression.Call step && beginsSelect(step))) {
                 return true;
             }

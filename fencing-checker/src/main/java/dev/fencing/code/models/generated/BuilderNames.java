@@ -159,10 +159,8 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
 
     /** Whether an expression is a constant, or a variable whose value is a table. */
     public boolean looksGenerated(Expression expression) {
-        boolean text = body.types()
-                .of(expression)
-                .filter(type -> type.equals("java.lang.String") || type.equals("String"))
-                .isPresent();
+        boolean text =
+                body.types().hasType(expression, type -> type.equals("java.lang.String") || type.equals("String"));
         return !text
                 && (constant(expression).isPresent() || variable(expression).isPresent() || isTable(expression));
     }

@@ -210,11 +210,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                                         .orElse(call.span().toString()),
                                 body.memory());
             }
-            if (place instanceof Value.Text
-                    || body.types()
-                            .of(arguments.get(0))
-                            .filter(Names::isTextType)
-                            .isPresent()) {
+            if (place instanceof Value.Text || body.types().hasType(arguments.get(0), Names::isTextType)) {
                 place.string()
                         .ifPresentOrElse(
                                 name -> use.bind(name, bound),
@@ -252,7 +248,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
     }
 
     private boolean isNamed(Expression argument) {
-        return body.types().of(argument).filter(NamedParameterModel::isMap).isPresent();
+        return body.types().hasType(argument, NamedParameterModel::isMap);
     }
 
     private void bindAt(Expression index, Value value, int offset, PositionalBindings positions, SqlUse.Bound bound) {

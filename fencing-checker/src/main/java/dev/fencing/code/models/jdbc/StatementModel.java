@@ -76,7 +76,7 @@ public final class StatementModel implements LibraryModel {
         boolean writesRow = operations.stream().anyMatch(Operation.WritesRow.class::isInstance);
         // A repository's @FencedWrite method is checked at its declaration, also if that is in another module.
         boolean fencedRepositoryMethod = operations.stream().anyMatch(Operation.WritesOwn.class::isInstance)
-                && body.callees().of(call).filter(Callee::isFencedWrite).isPresent();
+                && body.callees().calls(call, Callee::isFencedWrite);
         if (!fencedRepositoryMethod && new InheritedWrites(body.module()).isCalled(body, call)) {
             generated.own(call);
         }
@@ -234,10 +234,8 @@ public final class StatementModel implements LibraryModel {
     /** Whether a decorator of a library type only delegates, so that its callers are checked instead. */
     private boolean onlyDelegates(Expression.Call call) {
         boolean same = body.place()
-                .method()
-                .filter(method -> method.name().equals(call.name())
-                        && method.parameters().size() == call.arguments().size())
-                .isPresent();
+                .isMethod(method -> method.name().equals(call.name())
+                        && method.parameters().size() == call.arguments().size());
         return same
                 && body.module().withSupertypes(body.place().className()).stream()
                         .anyMatch(type ->
@@ -277,10 +275,7 @@ public final class StatementModel implements LibraryModel {
     private boolean takesOnlyTexts(Expression.Call call) {
         return call.arguments().size() > 1
                 && (call.arguments().get(1) instanceof Expression.Concatenation
-                        || body.types()
-                                .of(call.arguments().get(1))
-                                .filter(TEXTS::contains)
-                                .isPresent());
+                        || body.types().hasType(call.arguments().get(1), TEXTS::contains));
     }
 
     private boolean takesText(Expression.Call call, int at, boolean overloaded) {
@@ -319,10 +314,7 @@ public final class StatementModel implements LibraryModel {
     private boolean onlyReads(Expression.Call call, Operation.Prepares prepares) {
         return prepares.language() == Operation.Language.ENTITIES
                 && (call.arguments().size() == 2
-                        || body.types()
-                                .of(call.arguments().get(prepares.text()))
-                                .filter(QUERIES::contains)
-                                .isPresent()
+                        || body.types().hasType(call.arguments().get(prepares.text()), QUERIES::contains)
                         || new ReadOnlyQueries(body.module()).isOne(body.types(), call));
     }
 

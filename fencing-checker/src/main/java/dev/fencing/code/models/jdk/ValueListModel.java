@@ -74,10 +74,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
             Value.Row added = (Value.Row)
                     evaluator.row(call.arguments().subList(1, call.arguments().size()));
             boolean array = Sequences.isList(added.elements().get(0))
-                    || body.types()
-                            .of(call.arguments().get(1))
-                            .filter(type -> type.endsWith("[]"))
-                            .isPresent();
+                    || body.types().hasType(call.arguments().get(1), type -> type.endsWith("[]"));
             if (list instanceof Value.StringList texts) {
                 evaluator.model(StringListModel.class).open(texts, call);
             } else {

@@ -26,16 +26,13 @@ public record InheritedWrites(ProgramIndex module) {
 
     /** A call from one such method to another is left to the callers of the first. */
     public boolean isCalled(MethodState body, Expression.Call call) {
-        return body.callees().of(call).filter(this::isOne).isPresent() && !isLeftToCallers(body, call);
+        return body.callees().calls(call, this::isOne) && !isLeftToCallers(body, call);
     }
 
     /** Whether one such method makes a call on its own mapper, whose table only its callers know. */
     public boolean isLeftToCallers(MethodState body, Expression.Call call) {
         return Trees.isItself(body.types().receiver(call))
-                && body.place()
-                        .method()
-                        .filter(caller -> isOne(body.place().in(), caller))
-                        .isPresent();
+                && body.place().isMethod(caller -> isOne(body.place().in(), caller));
     }
 
     private boolean isOne(Callee callee) {

@@ -153,7 +153,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         // that the caller passes.
         Optional<Integer> parameter = query.flatMap(
                         text -> ReadTables.parameter(text, body.module().sql()))
-                .filter(any -> body.place().method().filter(Method::isPrivate).isPresent());
+                .filter(any -> body.place().isMethod(Method::isPrivate));
         if (parameter.isPresent()) {
             named(new TextExpression.Hole(call.span().start(), parameter), call.span(), call.name());
             return;
