@@ -43,7 +43,7 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
                             || EpochTypes.of(body.module())
                                     .holdsEpoch(callee.map(Callee::result).orElse("")))
                     .isPresent();
-            if (!evaluated && !body.types().syntax().isUsed(call)) {
+            if (!evaluated && !body.syntax().isUsed(call)) {
                 object.escape();
             }
             return decides ? returned : get(callee);
@@ -72,8 +72,7 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
             return returned.or(() -> Optional.of(object));
         }
         // A generated wither returns a copy, but a method of that name without source may also change its receiver.
-        boolean copies =
-                call.name().startsWith("with") && (body.types().syntax().isUsed(call) || field().isPresent());
+        boolean copies = call.name().startsWith("with") && (body.syntax().isUsed(call) || field().isPresent());
         Value.Bean target = copies ? (Value.Bean) object.copy() : object;
         if (copies) {
             object.change(entries -> entries.mayReplace(Names.property(call.name())::equals));
@@ -122,7 +121,7 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
 
     /** Whether the class of the object declares the method, even if the type of the receiver could not be resolved. */
     private boolean hasSource() {
-        Methods methods = body.module().methods();
+        Methods methods = body.methods();
         return object.cells().stream()
                 .flatMap(cell -> methods
                         .method(cell.type(), call.name(), call.arguments().size())
@@ -132,11 +131,7 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
 
     /** In {@code return this.epoch == epoch ? this : new Command(sku, epoch)}, the copy describes both results. */
     private boolean skipsEqualCopy(Callee wither) {
-        return body.module()
-                                .methods()
-                                .declaration(wither)
-                                .flatMap(Trees::onlyResult)
-                                .orElse(null)
+        return body.methods().declaration(wither).flatMap(Trees::onlyResult).orElse(null)
                         instanceof Expression.Conditional choice
                 && Trees.isThis(choice.whenTrue())
                 && choice.condition() instanceof Expression.Operation test

@@ -87,8 +87,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
     /** Keeps the statement of a supplier for a helper that returns a string, as a list of one element. */
     private Value supplied(Expression argument, Expression.Lambda supplier, Value result) {
         boolean followed = supplier.parameters().isEmpty()
-                && body.types()
-                        .syntax()
+                && body.syntax()
                         .consumer(argument)
                         .filter(body.callees()::hasSource)
                         .flatMap(body.callees()::of)
@@ -151,18 +150,18 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                 && !callee.owner().startsWith("dev.fencing.runtime.")
                 && (callee.name().equals(BodySyntax.CONSTRUCTOR)
                         || (evaluator.objects().carries(callee.result())
-                                && !body.module().methods().bodies(callee).isEmpty()));
+                                && !body.methods().bodies(callee).isEmpty()));
     }
 
     /** Whether a claim method wraps the number of its external arbiter in an object, such as a lock handle. */
     private boolean wrapsIssued(Callee callee, Expression number) {
         boolean makesObject = callee.name().equals(BodySyntax.CONSTRUCTOR)
                 || (!callee.isFencedWrite() && callee.result().equals(callee.owner()));
-        Optional<String> arbiter = body.place().member().flatMap(body.module().methods()::externalArbiter);
+        Optional<String> arbiter = body.place().member().flatMap(body.methods()::externalArbiter);
         if (!makesObject || arbiter.isEmpty()) {
             return false;
         }
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         // An arbiter answers in a call or a callback. A clock or a random number is no arbiter.
         Predicate<String> isClock = name -> ExternalEffects.isNondeterministic(name) || JavaTime.readsClock(name);
         return syntax.sources().ends(number).stream()

@@ -73,7 +73,7 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Creates the variable that a node declares, without a value. */
     Variable declare(Object declaration) {
-        LocalVariable local = body.types().syntax().declaredBy(declaration);
+        LocalVariable local = body.syntax().declaredBy(declaration);
         return body.variables()
                 .declare(declaration, local.name(), body.types().of(local).orElse(""), local.span());
     }

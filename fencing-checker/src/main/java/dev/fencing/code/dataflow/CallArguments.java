@@ -228,7 +228,7 @@ final class CallArguments {
 
     /** Whether an argument is a parameter, or a local variable that is used after the call. */
     private boolean isUsedAgain(Expression argument) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return syntax.variable(argument)
                 .map(LocalVariable::declaration)
                 .filter(declaration ->

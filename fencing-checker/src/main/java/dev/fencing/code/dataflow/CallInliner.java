@@ -64,8 +64,7 @@ final class CallInliner {
                         .allMatch(value -> value instanceof Value.Plain plain
                                 && !plain.isClaim()
                                 && plain.literal().isEmpty())
-                && body.module()
-                        .methods()
+                && body.methods()
                         .declaration(callee)
                         .filter(method -> !method.isPrivate())
                         .isPresent()
@@ -224,7 +223,7 @@ final class CallInliner {
         if (targets.isEmpty()
                 || (targets.size() > 1 && !maps)
                 || targets.stream()
-                        .anyMatch(each -> body.module().methods().withBody(each).isEmpty())) {
+                        .anyMatch(each -> body.methods().withBody(each).isEmpty())) {
             return maps && object.isEmpty()
                     ? Optional.of(new TrackedBeans(body, evaluator).create(call, callee.result(), true))
                     : Optional.empty();
@@ -251,7 +250,7 @@ final class CallInliner {
 
     private List<Callee> implementations(Callee callee) {
         return body.module().implementations().of(callee).stream()
-                .map(each -> body.module().methods().callee(each))
+                .map(each -> body.methods().callee(each))
                 .toList();
     }
 

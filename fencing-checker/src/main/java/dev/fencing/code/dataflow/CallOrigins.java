@@ -88,7 +88,7 @@ final class CallOrigins {
     /** The same for a method reference that receives {@code input}. */
     Value ofReference(Expression.Reference reference, Value target, Optional<Value> input, Value result) {
         Optional<Callee> callee = types.areInUse() ? body.callees().of(reference) : Optional.empty();
-        Expression.Call call = body.types().syntax().asCall(reference);
+        Expression.Call call = body.syntax().asCall(reference);
         Optional<Value> object = callee.filter(known -> known.parameters() == 0).isPresent()
                         && body.types().isStatic(call)
                 ? input
@@ -147,9 +147,8 @@ final class CallOrigins {
 
     /** {@code requireNonNull(job)}, {@code Math.toIntExact(epoch)}, {@code ticket.toString()} */
     private Optional<Value> sameValue(Expression.Call call) {
-        List<Expression> operands = call.arguments().isEmpty()
-                ? List.of()
-                : body.types().syntax().sources().operands(call);
+        List<Expression> operands =
+                call.arguments().isEmpty() ? List.of() : body.syntax().sources().operands(call);
         Optional<Expression> operand = operands.size() == 1
                 ? Optional.of(operands.get(0))
                 : body.callees().hasSource(call) ? Optional.empty() : keptNumber(call);
@@ -168,7 +167,7 @@ final class CallOrigins {
                 && NewTickets.of(body.module()).isOne(body, ticket, evaluated)) {
             return Value.claim();
         }
-        return new NullDefaults(body.types().syntax())
+        return new NullDefaults(body.syntax())
                 .defaulted(ticket)
                 .map(this::valueOf)
                 .filter(value -> value.isClaim() || value.isForeign())

@@ -91,7 +91,7 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
         }
         // A private helper of a claim method may return the clock for another purpose, such as the lease.
         boolean isDeclared = !body.isInlined() && !claim.isPrivate();
-        for (Expression value : body.types().syntax().sources().ends(result)) {
+        for (Expression value : body.syntax().sources().ends(result)) {
             if (Trees.chain(value).stream().anyMatch(call -> ExternalEffects.isNondeterministic(call.name()))
                     || (isDeclared
                             && new Clocks(body.module()).give(body.types().member(), value))) {
@@ -110,7 +110,7 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
             return false;
         }
         // A method of the application counts only if it returns what a library has read.
-        return body.callees().of(call).map(body.module().methods()::namedBodies).orElse(List.of()).stream()
+        return body.callees().of(call).map(body.methods()::namedBodies).orElse(List.of()).stream()
                 .allMatch(this::returnsColumn);
     }
 

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 record ClaimLoops(MethodState body) {
     /** Records such a loop or lambda. {@code elements} declares the variables that receive an element. */
     void check(List<?> elements, Statement iteration, Span at) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         EpochFields epochs = EpochFields.of(body.module());
         Set<Object> own = Collections.newSetFromMap(new IdentityHashMap<>());
         own.addAll(elements);
@@ -71,7 +71,7 @@ record ClaimLoops(MethodState body) {
      * iteration.
      */
     private boolean onlyGivesElements(Expression batch, Span loop) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         if (!body.types().type(batch).isContainer()) {
             return false;
         }

@@ -101,12 +101,11 @@ final class ClosureEvaluator implements Closures {
         return lambda.givesNothing().orElse(false)
                 || Callbacks.returnsNothing(types.target(lambda).name())
                 || types.implemented(lambda).filter(Callee::isVoid).isPresent()
-                || body.types()
-                        .syntax()
+                || body.syntax()
                         .consumer(lambda)
                         .filter(call -> Callbacks.flow(call.name()) == Callbacks.Flow.CONSUME
                                 || Callbacks.flow(call.name()) == Callbacks.Flow.PEEK
-                                || !(body.types().syntax().isUsed(call)
+                                || !(body.syntax().isUsed(call)
                                         || body.callees().hasSource(call)
                                         || Containers.mutates(call.name())))
                         .isPresent();
@@ -139,9 +138,7 @@ final class ClosureEvaluator implements Closures {
             // Its methods are evaluated once and in source order, but may run in any order.
             code.declare(
                     field,
-                    body.types().syntax().isReassigned(field)
-                            ? Lattice.join(value, Value.unknown(), field.span())
-                            : value);
+                    body.syntax().isReassigned(field) ? Lattice.join(value, Value.unknown(), field.span()) : value);
         }
         type.initializers().forEach(block -> code.solve(ControlFlowGraph.of(block), false));
         for (Method method : type.methods()) {
@@ -152,7 +149,7 @@ final class ClosureEvaluator implements Closures {
                 boolean statement = parameter.type().endsWith("Statement") && first.isPresent();
                 boolean epoch = isEpoch(declared, values.size());
                 boolean hasKnownCalls =
-                        declared.flatMap(body.module().methods()::declaration).isPresent();
+                        declared.flatMap(body.methods()::declaration).isPresent();
                 values.add(statement ? first.get() : passed(parameter, epoch, hasKnownCalls));
             }
             if (first.isPresent()) {
@@ -161,16 +158,13 @@ final class ClosureEvaluator implements Closures {
                 body.memory()
                         .optionally(() -> new Escapes(body)
                                         .closure(
-                                                body.types()
-                                                        .syntax()
-                                                        .container(type)
-                                                        .orElse(type),
+                                                body.syntax().container(type).orElse(type),
                                                 () -> code.invoke(method, values, false))
                                         .stream()
                                         .filter(result -> !result.cells().isEmpty())
                                         .forEach(Value::share));
             }
-            body.permit(before, body.module().methods().callee(new ProgramIndex.Known(body.file(), type), method));
+            body.permit(before, body.methods().callee(new ProgramIndex.Known(body.file(), type), method));
             declared.ifPresent(each -> body.permit(before, each));
         }
         type.types().forEach(inside -> inner(inside, Optional.empty()));
@@ -180,10 +174,10 @@ final class ClosureEvaluator implements Closures {
     /** Returns the method that a method of a local class overrides. */
     private Optional<Callee> declared(TypeDeclaration type, Method method) {
         // The body of an enum constant names no supertype.
-        Stream<String> parents = body.types().syntax().container(type).orElse(null) instanceof Expression.New made
+        Stream<String> parents = body.syntax().container(type).orElse(null) instanceof Expression.New made
                 ? Stream.of(made.type())
                 : type.supertypes().stream().map(WrittenType::name);
-        Methods methods = body.module().methods();
+        Methods methods = body.methods();
         int count = method.parameters().size();
         return Methods.first(
                 parents.flatMap(each -> methods.method(body.qualified(each), method.name(), count).stream())
@@ -196,8 +190,7 @@ final class ClosureEvaluator implements Closures {
 
     /** Returns the value of a callback parameter. An unannotated number is not the epoch. */
     private Value passed(Parameter parameter, boolean epoch, boolean hasKnownCalls) {
-        String type =
-                body.types().of(body.types().syntax().declaredBy(parameter)).orElse("");
+        String type = body.types().of(body.syntax().declaredBy(parameter)).orElse("");
         if (epoch || body.names().has(parameter.annotations(), "FencingEpoch")) {
             if (!epoch && !hasKnownCalls && !Names.isToken(type)) {
                 body.problems().add(Problem.hasUncheckedCallers(parameter));
@@ -218,7 +211,7 @@ final class ClosureEvaluator implements Closures {
     public Expression resolve(Expression expression) {
         return body.variables()
                 .find(expression)
-                .filter(each -> !body.types().syntax().isReassigned(expression))
+                .filter(each -> !body.syntax().isReassigned(expression))
                 .map(closures::get)
                 .orElse(expression);
     }
@@ -258,7 +251,7 @@ final class ClosureEvaluator implements Closures {
      * Whether a parameter may be an epoch and belongs to a lambda that {@link #invoke} evaluates at each of its uses.
      */
     private boolean isCheckedAtCalls(Expression.Lambda lambda, Parameter parameter) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return syntax.initialized(lambda)
                         .map(syntax::uses)
                         .filter(uses -> !uses.isEmpty()
@@ -275,7 +268,7 @@ final class ClosureEvaluator implements Closures {
 
     private boolean isInvocation(Expression.Call call) {
         return call.name().matches("apply.*|accept|test")
-                && !body.types().syntax().isReference(call)
+                && !body.syntax().isReference(call)
                 && !body.callees().hasSource(call);
     }
 }

@@ -38,7 +38,7 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
         return constant(object)
                 .filter(each -> isEnumConstant(each)
                         && creation(each).isPresent()
-                        && body.module().methods().of(each.in(), "toString").isEmpty())
+                        && body.methods().of(each.in(), "toString").isEmpty())
                 .map(each -> name(each, object));
     }
 
@@ -93,7 +93,7 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     Optional<String> returnedField(Known type, String getter) {
-        Optional<Method> declared = body.module().methods().of(type, getter).stream()
+        Optional<Method> declared = body.methods().of(type, getter).stream()
                 .filter(each -> each.parameters().isEmpty())
                 .findFirst();
         return declared.isEmpty()

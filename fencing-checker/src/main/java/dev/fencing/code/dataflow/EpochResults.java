@@ -164,7 +164,7 @@ public record EpochResults(ProgramIndex module) {
                     .isEmpty();
         }
         return bodies.stream().map(each -> evaluate(each, Set.of()).body()).anyMatch(body -> {
-            BodySyntax syntax = body.types().syntax();
+            BodySyntax syntax = body.syntax();
             return syntax.results(body.place().method().orElseThrow()).stream()
                     .flatMap(result -> syntax.sources().ends(result).stream())
                     .anyMatch(end ->

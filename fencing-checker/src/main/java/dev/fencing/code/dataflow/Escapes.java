@@ -52,7 +52,7 @@ record Escapes(MethodState body) {
 
     /** The value of a closure is its result, which the callee does not have yet. */
     boolean isClosure(Expression argument) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return argument instanceof Expression.Reference
                 || body.variables().valueOf(argument) instanceof Value.Closure
                 || (syntax.initialValue(argument).orElse(argument) instanceof Expression.Lambda
@@ -137,7 +137,7 @@ record Escapes(MethodState body) {
     /** Whether the result is used and may lead back to the receiver or an argument. */
     private boolean returnsObject(Expression.Call call) {
         // These names count only for libraries: whatever a body receives is shared in any case.
-        return body.types().syntax().isUsed(call)
+        return body.syntax().isUsed(call)
                 && Callbacks.flow(call.name()) != Callbacks.Flow.MEASURE
                 && !call.name().matches("toString|.*Match")
                 && !body.types().hasType(call, type -> type.matches("[a-z]+") || Names.isTextType(type));
@@ -147,7 +147,7 @@ record Escapes(MethodState body) {
         return types.callees()
                 .of(call)
                 .filter(callee -> body.module().type(callee.owner()).isPresent())
-                .flatMap(body.module().methods()::signature)
+                .flatMap(body.methods()::signature)
                 .filter(Member::hasBody);
     }
 }

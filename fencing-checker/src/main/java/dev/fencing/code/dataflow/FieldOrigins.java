@@ -76,7 +76,7 @@ record FieldOrigins(MethodState body, EpochTypes types, EpochObjects objects) {
 
     /** Returns the field that a declared or generated getter returns. */
     private Optional<KnownField> fieldOf(Optional<Callee> getter, String type, String name) {
-        List<Member> bodies = getter.map(body.module().methods()::bodies).orElse(List.of());
+        List<Member> bodies = getter.map(body.methods()::bodies).orElse(List.of());
         if (bodies.isEmpty()) {
             return body.module()
                     .fieldSignature(type, name)

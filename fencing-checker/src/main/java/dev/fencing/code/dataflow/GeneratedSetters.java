@@ -43,7 +43,7 @@ record GeneratedSetters(MethodState body, ExpressionEvaluator evaluator) {
 
     /** A chain from {@code builder()} to {@code build()} that sets only other fields leaves the epoch at 0. */
     private void checkComplete(Expression.Call build, Known type) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         List<Expression.Call> chain = new ArrayList<>();
         // A variable with another use may have been given the epoch there.
         syntax.chain(build)

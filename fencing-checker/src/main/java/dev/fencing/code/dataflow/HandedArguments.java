@@ -16,7 +16,7 @@ record HandedArguments(MethodState body, ExpressionEvaluator evaluator, EpochObj
         // A private helper that has been evaluated with these arguments has shown what it does with them.
         if (callee.claims()
                 || body.place().claims()
-                || (body.inlined().containsKey(call) && body.module().methods().isPrivate(callee))) {
+                || (body.inlined().containsKey(call) && body.methods().isPrivate(callee))) {
             return;
         }
         object.filter(each -> each.isForeign() && objects.carries(callee.owner()))

@@ -148,7 +148,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         boolean wrapsClaim = values.size() == 1
                 && values.get(0).isClaim()
                 && Callbacks.wraps(call.name())
-                && callee.flatMap(body.module().methods()::declaration).isEmpty();
+                && callee.flatMap(body.methods()::declaration).isEmpty();
         if (generatedGetter || wrapsClaim || type.filter(Names::isToken).isPresent()) {
             return Value.claim();
         }
@@ -172,10 +172,8 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             return Optional.empty();
         }
         boolean kept = SqlValues.isWrite(statements.get(0))
-                || callee.filter(
-                                known -> body.module().methods().withBody(known).isPresent()
-                                        && StringTemplates.of(body.module(), known)
-                                                .addsNothing())
+                || callee.filter(known -> body.methods().withBody(known).isPresent()
+                                && StringTemplates.of(body.module(), known).addsNothing())
                         .isPresent();
         // A method that may not write has already been reported for passing the statement on.
         boolean mayWrite = body.place().method().isEmpty()

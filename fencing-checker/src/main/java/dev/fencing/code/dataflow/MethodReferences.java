@@ -42,8 +42,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         Optional<Callee> referenced = body.callees().of(reference);
         referenced.ifPresent(callee -> passEpochs(reference, callee, first));
         referenced.ifPresent(callee -> new Arguments(body, evaluator)
-                .recordRequired(
-                        body.types().syntax().asCall(reference), index -> argument(reference, callee, index, first)));
+                .recordRequired(body.syntax().asCall(reference), index -> argument(reference, callee, index, first)));
         List<Operation> operations = body.callees().operations(reference);
         body.calls()
                 .put(
@@ -57,7 +56,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         if (target instanceof Value.Text && target.cells().isEmpty()) {
             evaluator.consume(target, reference.target().span(), false);
         }
-        Expression.Call call = body.types().syntax().asCall(reference);
+        Expression.Call call = body.syntax().asCall(reference);
         Expression input = call.arguments().get(0);
         boolean bound = !body.types().isStatic(call);
         // The input of Type::method is the receiver.
@@ -74,8 +73,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         }
         if (bound
                 && first.flatMap(Value.DeclaredText::textOf).isEmpty()
-                && body.types()
-                        .syntax()
+                && body.syntax()
                         .consumer(reference)
                         .flatMap(Expression.Call::receiver)
                         .isPresent()
@@ -136,7 +134,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
     private boolean onlyReads(Expression.Reference reference) {
         StatefulMethods methods = new StatefulMethods(CallGraph.of(body.module()));
         return READS.matcher(reference.name()).matches()
-                && body.callees().of(reference).map(body.module().methods()::namedBodies).orElse(List.of()).stream()
+                && body.callees().of(reference).map(body.methods()::namedBodies).orElse(List.of()).stream()
                         .noneMatch(methods::changesObject);
     }
 
@@ -165,7 +163,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
     /** Evaluates the referenced method, and returns its result if that is an epoch or holds bind values. */
     private Optional<Value> result(
             CallInliner inliner, Expression.Reference reference, Callee callee, Optional<Value> first) {
-        Expression.Call shape = body.types().syntax().asCall(reference);
+        Expression.Call shape = body.syntax().asCall(reference);
         Expression.Call call = new Expression.Call(
                 shape.span(),
                 shape.receiver(),

@@ -130,7 +130,7 @@ record NameSources(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     private boolean declares(Known type, String method) {
-        return !body.module().methods().of(type, method).isEmpty();
+        return !body.methods().of(type, method).isEmpty();
     }
 
     /** A generated constructor stores whatever it is given. */

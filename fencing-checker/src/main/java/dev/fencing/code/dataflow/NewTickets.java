@@ -47,7 +47,7 @@ final class NewTickets {
                 || !ClaimCallers.of(module).has(member.get().method().name())) {
             return false;
         }
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         // The ticket may be a component of the object that the claim is given.
         Expression whole =
                 code instanceof Expression.Call call && call.arguments().isEmpty()

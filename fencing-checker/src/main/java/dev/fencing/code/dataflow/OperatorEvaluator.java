@@ -43,7 +43,7 @@ record OperatorEvaluator(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Returns the value of a flag for which the call being evaluated passes a literal. */
     Optional<Boolean> truth(Expression condition) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return body.isInlined()
                         && syntax.variable(condition)
                                         .map(LocalVariable::declaration)

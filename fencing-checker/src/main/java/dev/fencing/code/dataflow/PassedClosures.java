@@ -50,10 +50,7 @@ record PassedClosures(MethodState body, ExpressionEvaluator evaluator) {
     /** Evaluates a call of the closure's abstract method. SQL that passes through it is not followed. */
     Optional<Value> invoke(Expression.Call call, Value.Closure closure, List<Value> arguments) {
         boolean runs = body.callees().hasSource(call)
-                ? body.callees()
-                        .of(call)
-                        .flatMap(body.module().methods()::withBody)
-                        .isEmpty()
+                ? body.callees().of(call).flatMap(body.methods()::withBody).isEmpty()
                 : call.name().matches("apply.*|accept|get|call|run|setValues");
         if (!runs
                 || !arguments.stream()
@@ -84,13 +81,7 @@ record PassedClosures(MethodState body, ExpressionEvaluator evaluator) {
         Trees.find(closure, Expression.Name.class)
                 .forEach(name -> body.variables().find(name).ifPresent(variable -> {
                     captured.variables()
-                            .put(
-                                    body.types()
-                                            .syntax()
-                                            .variable(name)
-                                            .orElseThrow()
-                                            .declaration(),
-                                    variable.value());
+                            .put(body.syntax().variable(name).orElseThrow().declaration(), variable.value());
                     Mutable.in(variable.value()).stream()
                             .filter(Variable.class::isInstance)
                             .map(Variable.class::cast)

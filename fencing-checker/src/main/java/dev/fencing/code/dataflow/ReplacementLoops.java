@@ -80,7 +80,7 @@ record ReplacementLoops(MethodState body) {
                 && call.name().equals(method)
                 && call.receiver()
                         .filter(entry -> BodySyntax.position(
-                                        body.types().syntax().uses(loop.before().get(0)), entry)
+                                        body.syntax().uses(loop.before().get(0)), entry)
                                 >= 0)
                         .isPresent();
     }

@@ -44,7 +44,7 @@ record ResultOrigins(
                 && (!foreign.isEmpty()
                         || ClaimCallers.of(body.module()).has(callee.name())
                         || IntStream.range(0, arguments.size()).anyMatch(i -> objects.carries(callee, i)));
-        if (body.module().methods().namedBodies(callee).isEmpty()) {
+        if (body.methods().namedBodies(callee).isEmpty()) {
             Optional<Known> owner = body.module().type(callee.owner());
             if (objects.carries(type) && owner.isPresent() && Converters.isConverter(body.module(), owner.get())) {
                 return firstForeign(arguments.stream()).or(() -> ofCopy(call, type, arguments));
@@ -88,7 +88,7 @@ record ResultOrigins(
             return Optional.empty();
         }
         List<Expression.Call> sources = call.arguments().stream()
-                .flatMap(body.types().syntax()::chain)
+                .flatMap(body.syntax()::chain)
                 .flatMap(each -> each instanceof Expression.Call step ? Stream.of(step) : Stream.empty())
                 .toList();
         if (sources.stream().anyMatch(each -> body.callees().calls(each, Callee::claims))) {

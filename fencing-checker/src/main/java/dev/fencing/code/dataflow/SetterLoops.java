@@ -30,7 +30,7 @@ record SetterLoops(MethodState body, ExpressionEvaluator evaluator) {
                 .find(collection)
                 .filter(each -> each.value() instanceof Value.Plain && ValueListModel.isList(each.type()));
         List<Statement> steps = iteration instanceof Statement.Block block ? block.statements() : List.of(iteration);
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         // After an exception that is caught here, some elements would lack the epoch.
         if (variable.isEmpty()
                 || !steps.stream().allMatch(step -> isCallWith(step, element))
@@ -65,7 +65,7 @@ record SetterLoops(MethodState body, ExpressionEvaluator evaluator) {
         return (step instanceof Statement.Run || (step instanceof Statement.Return && element instanceof Parameter))
                 && code.size() == 1
                 && code.get(0) instanceof Expression.Call call
-                && body.types().syntax().uses(element).stream()
+                && body.syntax().uses(element).stream()
                         .anyMatch(use -> call.span().contains(use.span()));
     }
 }

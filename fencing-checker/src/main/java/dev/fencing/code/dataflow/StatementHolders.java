@@ -98,7 +98,7 @@ record StatementHolders(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Most getters return data, and following their objects would evaluate much of the module. */
     private boolean isExecuted(Expression access) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return syntax.withUses(access)
                 .flatMap(use ->
                         syntax

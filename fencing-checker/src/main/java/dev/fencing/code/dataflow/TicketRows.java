@@ -79,10 +79,8 @@ record TicketRows(MethodState body, ExpressionEvaluator evaluator) {
         if (mapper instanceof Expression.Lambda lambda) {
             return copiesTicket(types, lambda, lambda.parameters(), labels);
         } else if (mapper instanceof Expression.Reference) {
-            List<Member> bodies = types.callees()
-                    .of(mapper)
-                    .map(body.module().methods()::bodies)
-                    .orElse(List.of());
+            List<Member> bodies =
+                    types.callees().of(mapper).map(body.methods()::bodies).orElse(List.of());
             return !bodies.isEmpty()
                     && bodies.stream()
                             .allMatch(each -> copiesTicket(

@@ -85,7 +85,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
     List<String> parameterNames(Expression.New made, Optional<Callee> constructor) {
         return constructor
                 .filter(known -> known.owner().equals(body.qualified(made.type())))
-                .flatMap(body.module().methods()::declaration)
+                .flatMap(body.methods()::declaration)
                 .map(method -> method.parameters().stream().map(Parameter::name).toList())
                 .or(() -> declaration(made)
                         .map(type -> Methods.components(type, made.arguments().size())))
@@ -94,8 +94,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** The methods of a local class are not indexed, so it is tracked only if it has none. */
     private Optional<TypeDeclaration> declaration(Expression.New made) {
-        return body.types()
-                .syntax()
+        return body.syntax()
                 .localType(made.type())
                 .filter(type -> type.methods().isEmpty())
                 .or(() -> body.module().type(body.qualified(made.type())).map(Known::type));
@@ -167,7 +166,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
                         .isPresent();
         if (call.name().equals("toBuilder") && object instanceof Value.Plain original) {
             // A wrong epoch is reported at the whole chain of calls that makes the copy.
-            Expression chain = body.types().syntax().lastOfChain(call);
+            Expression chain = body.syntax().lastOfChain(call);
             return original.isClaim()
                     ? object
                     : describe(body.types().receiver(call), original.passedAt(body.seen(chain.span())));
@@ -212,7 +211,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
         }
         Value bean = describe(name, object);
         // Another variable that was assigned the object would not see it change.
-        if (body.types().syntax().isCopied(name)) {
+        if (body.syntax().isCopied(name)) {
             bean.share();
         }
         body.variables().find(name).ifPresent(variable -> variable.set(bean));

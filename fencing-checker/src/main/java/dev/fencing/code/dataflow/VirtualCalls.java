@@ -74,10 +74,10 @@ record VirtualCalls(MethodState body, ExpressionEvaluator evaluator) {
             Expression.Call call, Callee callee, Receiver receiver, List<Value> arguments, Supplier<Value> declared) {
         List<Supplier<Value>> targets = new ArrayList<>(List.of(declared));
         Stream<Member> overrides =
-                body.module().methods().isPrivate(callee) ? Stream.empty() : overriding(call, callee).stream();
+                body.methods().isPrivate(callee) ? Stream.empty() : overriding(call, callee).stream();
         Stream<Member> overloads = body.callees()
                 .ambiguousOverloads(call, callee)
-                .flatMap(each -> body.module().methods().signature(each).stream())
+                .flatMap(each -> body.methods().signature(each).stream())
                 .filter(each -> !each.equals(body.types().member()));
         for (Member each : Stream.concat(overrides, overloads).toList()) {
             targets.add(() -> evaluate(each, call, receiver, arguments));

@@ -82,7 +82,7 @@ record WrapperHelpers(ProgramIndex module) {
                         !uses.stream().allMatch(use -> use.is(SqlUse.Trait.BUILT) && use.is(SqlUse.Trait.COUNTED)));
         // This includes the statements of further helpers, which are checked there.
         body.uses().removeIf(use -> byPlace.containsKey(use.at()));
-        for (Expression.Call call : body.types().syntax().calls()) {
+        for (Expression.Call call : body.syntax().calls()) {
             Optional.ofNullable(byPlace.get(call.span())).ifPresent(uses -> {
                 uses.forEach(use -> use.unmark(SqlUse.Trait.CHECKED_ELSEWHERE));
                 uses.forEach(SqlUse.Trait.OF_HELPER::mark);

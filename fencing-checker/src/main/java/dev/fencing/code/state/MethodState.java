@@ -5,6 +5,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.EpochRequirements;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -150,7 +151,7 @@ public final class MethodState {
         this.evaluation = evaluation;
         this.receiver = receiver;
         this.variables = new VariableScopes(
-                evaluation.memory(), name -> types().syntax().variable(name).map(LocalVariable::declaration));
+                evaluation.memory(), name -> syntax().variable(name).map(LocalVariable::declaration));
         variables.open();
     }
 
@@ -170,6 +171,10 @@ public final class MethodState {
 
     public ProgramIndex module() {
         return module;
+    }
+
+    public Methods methods() {
+        return module.methods();
     }
 
     public EnclosingMember place() {
@@ -194,6 +199,10 @@ public final class MethodState {
             types = BodyTypes.in(module, place.in(), place.method());
         }
         return types;
+    }
+
+    public BodySyntax syntax() {
+        return types().syntax();
     }
 
     public Callees callees() {
@@ -319,10 +328,6 @@ public final class MethodState {
 
     public TypedBody typed() {
         return CallGraph.of(module).body(types().member());
-    }
-
-    public BodySyntax syntax() {
-        return types().syntax();
     }
 
     public Set<Handed> handed() {

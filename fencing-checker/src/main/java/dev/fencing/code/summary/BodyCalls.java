@@ -148,10 +148,7 @@ public final class BodyCalls implements CallFacts {
                 .filter(callee -> callee.answers() || callee.signals() || summaries.sharesClaim(site))
                 .map(rejection)
                 .or(() -> countHelpers(call)
-                        .flatMap(helper -> rejection
-                                .apply(body.module().methods().callee(helper))
-                                .result()
-                                .stream()
+                        .flatMap(helper -> rejection.apply(body.methods().callee(helper)).result().stream()
                                 .filter(result -> CountHelpers.of(body.module()).leavesTest(helper, result)))
                         .map(RejectionSummary::returning)
                         .reduce(RejectionSummary::join))
@@ -171,7 +168,7 @@ public final class BodyCalls implements CallFacts {
             return RejectionSummary.returning(Fact.OPAQUE);
         }
         NoRow result = NoRow.ofLibrary(
-                body.types(), body.types().syntax().asCall(call), Operation.Outcome.ROWS, ClaimOutput.CHANGED_ROWS);
+                body.types(), body.syntax().asCall(call), Operation.Outcome.ROWS, ClaimOutput.CHANGED_ROWS);
         if (result == NoRow.EXCEPTION) {
             return body.code().stream().anyMatch(code -> Exceptions.isGuarded(code, call))
                     ? RejectionSummary.returning(Fact.OPAQUE)
@@ -188,9 +185,9 @@ public final class BodyCalls implements CallFacts {
                 || underClaim(code).findAny().isPresent()) {
             return Stream.empty();
         }
-        return body.typed().reached(body.types().syntax().asCall(code)).stream()
+        return body.typed().reached(body.syntax().asCall(code)).stream()
                 .filter(helpers.all()::contains)
-                .filter(helper -> !summaries.takesClaim(body.module().methods().callee(helper)));
+                .filter(helper -> !summaries.takesClaim(body.methods().callee(helper)));
     }
 
     private boolean isGuess(Expression call) {
@@ -200,7 +197,7 @@ public final class BodyCalls implements CallFacts {
         return countHelpers(call).findAny().isPresent()
                 && body.typed()
                         .mayRunOther(
-                                body.types().syntax().asCall(call),
+                                body.syntax().asCall(call),
                                 CountHelpers.of(body.module()).all()::contains);
     }
 
@@ -281,7 +278,7 @@ public final class BodyCalls implements CallFacts {
     @Override
     public boolean retries(Expression call, Span earlier) {
         CallSite site = site(call);
-        Optional<Callee> self = body.place().member().map(body.module().methods()::callee);
+        Optional<Callee> self = body.place().member().map(body.methods()::callee);
         boolean recursive = summaries.sharesClaim(site) && site.callee().equals(self);
         String written = SourceText.compact(body.file(), call.span());
         return recursive
@@ -326,7 +323,7 @@ public final class BodyCalls implements CallFacts {
         Optional<Callee> callee = site(call)
                 .callee()
                 .filter(each -> body.module().type(each.owner()).isPresent());
-        Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
+        Optional<Method> method = callee.flatMap(body.methods()::declaration);
         if (callee.isEmpty()) {
             return KotlinLibrary.flow(site(call).owner(), Trees.methodOf(call))
                     .orElseGet(() -> AsyncOperators.flow(call));
@@ -343,9 +340,7 @@ public final class BodyCalls implements CallFacts {
                 ? body.qualified(created.type())
                 : site(call).owner();
         Optional<Callee> callee = call instanceof Expression.New created
-                ? body.module()
-                        .methods()
-                        .method(owner, "<init>", created.arguments().size())
+                ? body.methods().method(owner, "<init>", created.arguments().size())
                 : site(call).callee();
         return Callbacks.takesRunnable(owner, Trees.methodOf(call))
                 || callee.filter(each -> index < each.parameterTypes().size()
@@ -370,9 +365,8 @@ public final class BodyCalls implements CallFacts {
     public boolean iterates(Expression call) {
         return Callbacks.iterates(
                 Trees.methodOf(call),
-                body.types()
-                        .syntax()
-                        .pipeline(body.types().syntax().asCall(call))
+                body.syntax()
+                        .pipeline(body.syntax().asCall(call))
                         .map(Expression.Call::name)
                         .collect(Collectors.toSet()));
     }

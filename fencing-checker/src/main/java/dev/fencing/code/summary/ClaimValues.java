@@ -113,8 +113,7 @@ public final class ClaimValues implements LockedValues.Evaluated {
 
     @Override
     public Optional<TypeDeclaration> type(String written) {
-        return body.types()
-                .syntax()
+        return body.syntax()
                 .localType(written)
                 .or(() -> body.module().type(body.qualified(written)).map(ProgramIndex.Known::type));
     }

@@ -62,7 +62,7 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
      * none.
      */
     boolean isGuess(Expression code, CallSite site) {
-        Expression.Call call = body.types().syntax().asCall(code);
+        Expression.Call call = body.syntax().asCall(code);
         if (summaries.sharesClaim(site) || passedJob(call).isPresent()) {
             return false;
         }
@@ -86,7 +86,7 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
 
     /** Returns the type of a call's receiver if it can rule out some of the overrides that the callee runs. */
     StaticType receiver(Expression code, Callee callee) {
-        Expression.Call call = body.types().syntax().asCall(code);
+        Expression.Call call = body.syntax().asCall(code);
         Expression receiver = body.typed().receiver(call);
         if (isOnItself(call) && self.isKnown()) {
             return self;
@@ -104,7 +104,7 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
         String own = body.types().member().className();
         return body.typed().receiver(call) instanceof Expression.Name name
                 && Trees.isItself(name)
-                && body.types().syntax().enclosingClosures(call).allMatch(Trees::isFunction)
+                && body.syntax().enclosingClosures(call).allMatch(Trees::isFunction)
                 && body.callees().of(call).stream()
                         .anyMatch(each -> body.module().isSubtype(own, each.owner()));
     }
@@ -143,7 +143,7 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
         Lambdas lambdas = Lambdas.of(body.module());
         // The lambda in a parameter or a local variable is judged where it is written.
         if (!lambdas.isInvocation(body.types(), call)
-                || body.types().syntax().variable(body.types().receiver(call)).isPresent()
+                || body.syntax().variable(body.types().receiver(call)).isPresent()
                 || Callbacks.returnsNothing(body.typed().owner(call))) {
             return Stream.empty();
         }
@@ -166,6 +166,6 @@ record ClaimedCalls(MethodState body, MethodSummaries summaries, StaticType self
     }
 
     private Callee callee(Member method) {
-        return body.module().methods().callee(method);
+        return body.methods().callee(method);
     }
 }

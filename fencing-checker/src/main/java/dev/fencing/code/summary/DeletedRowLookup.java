@@ -60,7 +60,7 @@ record DeletedRowLookup(RowOfCall rows, MethodState body) implements DeletedRows
 
     @Override
     public Optional<Boolean> afterRefusal(Span origin, Expression condition) {
-        Expression.Call write = body.types().syntax().calls().stream()
+        Expression.Call write = body.syntax().calls().stream()
                 .filter(call -> call.span().equals(origin))
                 .findFirst()
                 .orElse(null);
@@ -101,7 +101,7 @@ record DeletedRowLookup(RowOfCall rows, MethodState body) implements DeletedRows
 
     private Optional<Found> evaluate(Expression code, Set<Member> callers) {
         Budget.spend(10);
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         if (code instanceof Expression.Cast cast) {
             return evaluate(cast.value(), callers);
         } else if (code instanceof Expression.Operation operation) {

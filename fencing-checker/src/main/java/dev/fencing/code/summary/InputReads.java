@@ -49,7 +49,7 @@ public final class InputReads {
     }
 
     private static boolean isAnswered(MethodState body, Expression request) {
-        return body.types().syntax().isUsed(request);
+        return body.syntax().isUsed(request);
     }
 
     /**

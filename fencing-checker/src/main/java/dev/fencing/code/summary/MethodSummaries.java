@@ -236,8 +236,7 @@ public final class MethodSummaries {
 
     /** Whether a method returns nothing but the results of other fenced writes, whose summaries then stand for it. */
     private static boolean onlyDelegates(MethodState body) {
-        List<Expression> results =
-                body.types().syntax().results(body.place().method().orElseThrow());
+        List<Expression> results = body.syntax().results(body.place().method().orElseThrow());
         return !results.isEmpty()
                 && results.stream()
                         .allMatch(each -> body.site(each)

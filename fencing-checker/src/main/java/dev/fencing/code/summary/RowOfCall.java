@@ -124,7 +124,7 @@ public record RowOfCall(CallGraph graph, MethodSummaries summaries, Function<Cal
                             .filter(call -> facts.summary(call).result().isPresent()
                                     || facts.summary(call).hides())
                             .toList())
-                    .flatMap(write -> written(body, body.types().syntax().asCall(write), visited));
+                    .flatMap(write -> written(body, body.syntax().asCall(write), visited));
         });
     }
 

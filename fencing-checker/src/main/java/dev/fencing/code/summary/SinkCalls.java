@@ -121,8 +121,8 @@ final class SinkCalls {
         return body.callees().owner(call).filter(body.callees()::isKnown).isEmpty()
                 && (call.arguments().stream()
                                 .limit(1)
-                                .anyMatch(each ->
-                                        body.types().syntax().initialValue(each).isPresent()
+                                .anyMatch(
+                                        each -> body.syntax().initialValue(each).isPresent()
                                                 && body.types()
                                                         .of(each)
                                                         .flatMap(module::type)

@@ -45,7 +45,7 @@ public record RenderedSelectModel(MethodState body, Evaluator evaluator) impleme
      * long as its steps keep a query.
      */
     private boolean isSelect(Expression query) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         for (Expression at : syntax.chain(query).toList()) {
             if (body.types().hasType(at, Jooq::isSelect)
                     || (at instanceof Expression.Call step && beginsSelect(step))) {

@@ -110,7 +110,7 @@ public record QueryPaths(MethodState body) {
             return body.types().named(select.target()).filter(this::isGenerated);
         }
         return expression instanceof Expression.Name name
-                        && body.types().syntax().variable(name).isEmpty()
+                        && body.syntax().variable(name).isEmpty()
                 ? body.names().staticOwners(name.name()).stream()
                         .filter(this::isGenerated)
                         .findFirst()

@@ -39,7 +39,7 @@ public final class BatchWriterModel implements LibraryModel {
             return Optional.empty();
         }
         // A writer is identified by its creation. One in a variable that is reassigned has no known bindings.
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         Expression origin = syntax.chain(call)
                 .takeWhile(each -> !syntax.isReassigned(each))
                 .reduce(call, (nearer, further) -> further);

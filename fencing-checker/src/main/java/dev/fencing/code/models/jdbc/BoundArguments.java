@@ -273,7 +273,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
     }
 
     private boolean isIncremented(Expression index) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return syntax.usesOf(index)
                 .anyMatch(use -> syntax.change(use).orElse(null) instanceof Expression.Operation step
                         && step.operator().contains("++"));

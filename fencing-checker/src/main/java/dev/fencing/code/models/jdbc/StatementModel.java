@@ -206,10 +206,7 @@ public final class StatementModel implements LibraryModel {
             if (operation instanceof Operation.WritesOwn
                     || (operation instanceof Operation.ReturnsWriter writer
                             && !writer.readers()
-                                    .contains(body.types()
-                                            .syntax()
-                                            .lastOfChain(call)
-                                            .name()))) {
+                                    .contains(body.syntax().lastOfChain(call).name()))) {
                 others(call, -1);
                 generated.own(call);
                 return true;
@@ -294,7 +291,7 @@ public final class StatementModel implements LibraryModel {
                         .filter(any -> !body.types().type(argument).guessed()));
         if (overloaded) {
             return type.map(TEXTS::contains)
-                    .orElseGet(() -> body.types().syntax().sources().ends(argument).stream()
+                    .orElseGet(() -> body.syntax().sources().ends(argument).stream()
                                     .anyMatch(each -> Jooq.returnsSql(Trees.methodOf(each)))
                             || Value.DeclaredText.textOf(evaluator.read(argument))
                                     .isPresent());

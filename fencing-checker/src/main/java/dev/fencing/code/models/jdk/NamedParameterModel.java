@@ -175,7 +175,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
      * form.
      */
     private boolean copies(Value.Named source, Expression action) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         Expression step = action instanceof Expression.Lambda lambda
                         && lambda.expression()
                         && syntax.results(lambda).get(0) instanceof Expression.Call call
@@ -212,7 +212,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         }
         Expression given = call.receiver().get();
         Value.Named named = new Value.Named(named(given, receiver).cells());
-        if (body.types().syntax().isCopied(given)) {
+        if (body.syntax().isCopied(given)) {
             named.share();
         }
         body.variables().find(given).ifPresent(variable -> variable.set(named));

@@ -54,7 +54,7 @@ public final class StringListModel implements LibraryModel {
                 || made.body().isPresent()) {
             return Optional.empty();
         }
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         StaticType type = body.types().type(syntax.declaredBy(local));
         boolean list = type.name().startsWith("java.util.")
                 && type.arguments().equals(List.of(StaticType.of("java.lang.String")));
@@ -191,7 +191,7 @@ public final class StringListModel implements LibraryModel {
     }
 
     private boolean isIterated(Expression list) {
-        BodySyntax syntax = body.types().syntax();
+        BodySyntax syntax = body.syntax();
         return syntax.usesOf(list)
                 .flatMap(use -> syntax.container(use).stream())
                 .anyMatch(user -> user instanceof Statement.Loop

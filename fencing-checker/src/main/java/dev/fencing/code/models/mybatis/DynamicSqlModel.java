@@ -141,7 +141,7 @@ public record DynamicSqlModel(MethodState body, Evaluator evaluator) implements 
                 .types()
                 .of(expression)
                 .flatMap(body.module()::type)
-                .flatMap(type -> body.module().methods().of(type, "<init>").stream()
+                .flatMap(type -> body.methods().of(type, "<init>").stream()
                         .flatMap(constructor -> Trees.find(constructor, Expression.Call.class))
                         .filter(call -> call.name().equals("super"))
                         .findFirst()

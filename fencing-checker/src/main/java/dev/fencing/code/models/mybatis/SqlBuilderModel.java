@@ -58,9 +58,7 @@ public record SqlBuilderModel(MethodState body, Evaluator evaluator) implements 
             return Optional.empty();
         }
         return Stream.iterate(
-                        Optional.<Object>of(call),
-                        Optional::isPresent,
-                        node -> node.flatMap(body.types().syntax()::container))
+                        Optional.<Object>of(call), Optional::isPresent, node -> node.flatMap(body.syntax()::container))
                 .flatMap(node ->
                         node.filter(Expression.New.class::isInstance).flatMap(body.variables()::declaredBy).stream())
                 .findFirst()
