@@ -1,6 +1,5 @@
 package dev.fencing.code.declarations;
 
-import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.table.TableName;
@@ -16,11 +15,10 @@ public final class FencedWriteTables {
 
     /** Returns the valid table names in source order. */
     public static Set<TableName> in(ProgramIndex module) {
-        Methods methods = module.methods();
         return module.allTypes()
-                .flatMap(in -> in.type().methods().stream()
-                        .filter(method -> Trees.hasAnnotation(method.annotations(), "FencedWrite"))
-                        .map(method -> methods.callee(in, method)))
+                .flatMap(ProgramIndex.Known::methods)
+                .filter(each -> Trees.hasAnnotation(each.method().annotations(), "FencedWrite"))
+                .map(module.methods()::callee)
                 .flatMap(callee -> callee.fencedTables().orElse(List.of()).stream())
                 .flatMap(name -> TableName.parse(name).stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));

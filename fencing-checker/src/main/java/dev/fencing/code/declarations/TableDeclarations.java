@@ -148,7 +148,7 @@ public final class TableDeclarations {
     }
 
     private FencedTable fenced(Annotation annotation, Known in, TableName table) {
-        Optional<String> sequence = text(annotation, "sequenceColumn", in).filter(name -> !name.isBlank());
+        Optional<String> sequence = mapping.text(annotation, "sequenceColumn", in);
         return new FencedTable(
                 table,
                 column(text(annotation, "epochColumn", in).orElse(TableOptions.EPOCH_COLUMN)),
@@ -171,7 +171,7 @@ public final class TableDeclarations {
                 .value("claimedStatuses")
                 .map(value -> module.strings(value, in))
                 .orElse(List.of(TableOptions.CLAIMED_STATUS));
-        Optional<String> ticket = text(annotation, "ticketColumn", in).filter(each -> !each.isBlank());
+        Optional<String> ticket = mapping.text(annotation, "ticketColumn", in);
         if (ticket.isPresent() && text(annotation, "epochColumn", in).isPresent()) {
             throw new DeclarationException("The @ClaimTable on " + in.type().qualifiedName()
                     + " has both an epochColumn and a ticketColumn: keep the one that the holder compares.");
@@ -187,9 +187,7 @@ public final class TableDeclarations {
                 .withKey(module.strings(annotation, "keyColumns", in).stream()
                         .map(TableDeclarations::column)
                         .toList())
-                .withHolder(text(annotation, "holderColumn", in)
-                        .filter(each -> !each.isBlank())
-                        .map(TableDeclarations::column))
+                .withHolder(mapping.text(annotation, "holderColumn", in).map(TableDeclarations::column))
                 .withLease(Stream.of(ClaimTable.LeaseKind.values())
                         .filter(kind -> isConstant(annotation, "leaseKind", kind.name()))
                         .findFirst()
@@ -228,7 +226,7 @@ public final class TableDeclarations {
     }
 
     private TableName table(Annotation annotation, Known in, boolean onPackage) {
-        Optional<String> written = text(annotation, "value", in).filter(name -> !name.isBlank());
+        Optional<String> written = mapping.text(annotation, "value", in);
         if (written.isEmpty() && onPackage) {
             throw new DeclarationException("The @" + annotation.type() + " on package "
                     + in.file().packageName() + " names no table: set its value to the table name.");

@@ -1,5 +1,6 @@
 package dev.fencing.code.entity;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.Containers;
@@ -9,21 +10,15 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Statement;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 
 /** Proves that the methods to which a collection is passed add nothing to it. */
 record CollectionReaders(CallGraph graph) {
 
     /** Whether the callees of an argument only iterate over it, or pass it to others that do. */
     boolean onlyRead(Mention argument) {
-        Set<Parameter> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Deque<Mention> pending = new ArrayDeque<>(List.of(argument)); !pending.isEmpty(); ) {
-            Mention use = pending.pop();
+        Worklist<Mention> pending = Worklist.byIdentity(argument, Mention::at);
+        for (Mention use : pending) {
             TypedBody body = graph.body(use.member());
             Expression.Call call = body.syntax().consumer(use.at()).orElse(null);
             if (call == null || body.targets(call).stream().allMatch(each -> !each.hasBody())) {
@@ -36,12 +31,11 @@ record CollectionReaders(CallGraph graph) {
                         || !body.type(use.at()).isContainer()
                         || parameters.get(position).many()) {
                     return false;
-                } else if (seen.add(parameters.get(position))) {
-                    BodySyntax syntax = graph.body(callee).syntax();
-                    syntax.uses(parameters.get(position)).stream()
-                            .filter(each -> !isRead(syntax, each))
-                            .forEach(each -> pending.add(new Mention(callee, each)));
                 }
+                BodySyntax syntax = graph.body(callee).syntax();
+                syntax.uses(parameters.get(position)).stream()
+                        .filter(each -> !isRead(syntax, each))
+                        .forEach(each -> pending.add(new Mention(callee, each)));
             }
         }
         return true;

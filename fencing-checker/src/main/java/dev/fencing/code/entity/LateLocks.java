@@ -49,9 +49,8 @@ public record LateLocks(CallGraph graph) {
 
     private StatementRole checked(StatementRole role, Function<Entity, Optional<String>> flaw) {
         Optional<String> why = role.rowRead().filter(each -> each.flaw().isEmpty()).stream()
-                .flatMap(read -> Entities.of(graph.module()).all().stream()
-                        .filter(each ->
-                                each.name().equalsIgnoreCase(read.table().name().name())))
+                .flatMap(read ->
+                        Entities.of(graph.module()).inQueries(read.table().name()).stream())
                 .flatMap(entity -> flaw.apply(entity).stream())
                 .findFirst();
         return why.isPresent() ? role.withoutCheck(why) : role;

@@ -15,9 +15,7 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.FreshValues;
@@ -318,9 +316,10 @@ public final class NewRows {
             return isKey(body, call) && body.targetsWithBody(call).isEmpty() ? call.arguments() : List.of();
         }
         boolean isRecord = entity.in().isRecord();
-        List<String> fields = entity.in().type().fields().stream()
-                .filter(field -> !SourceText.hasModifier(entity.in().file(), field.span(), "static"))
-                .map(Field::name)
+        List<String> fields = entity.in()
+                .fields()
+                .filter(known -> !known.isStatic())
+                .map(known -> known.field().name())
                 .toList();
         boolean takesAll = fields.size() == call.arguments().size();
         if (!isRow(body.owner(call)) || !(body.targetsWithBody(call).isEmpty() || (isRecord && takesAll))) {

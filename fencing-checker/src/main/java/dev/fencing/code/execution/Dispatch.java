@@ -17,7 +17,7 @@ public record Dispatch(CallGraph graph) {
 
     /** Whether a call on the way from a job's entry point runs another method that is a job of its own. */
     public boolean runsJob(Member entry, Member caller, Expression at, Member callee) {
-        if (!(at instanceof Expression.Call call) || callee.isCompiled() || !callee.hasBody() || isQuestion(callee)) {
+        if (!(at instanceof Expression.Call call) || !callee.hasSourceBody() || isQuestion(callee)) {
             return false;
         }
         TypedBody body = graph.body(caller);

@@ -322,9 +322,7 @@ public final class EntryPoints {
     /** A call through the delegate's interface has no known target, so any such call may reach the method. */
     private boolean isOnlyCalledAsDelegate(Member member) {
         String name = member.method().name();
-        List<String> foreign = module.withSupertypes(member.className()).stream()
-                .filter(type -> !graph.isApplication(type) && !type.equals(Names.OBJECT))
-                .toList();
+        List<String> foreign = new SecondCallers(graph).libraryTypes(member).toList();
         return !foreign.isEmpty()
                 && foreign.stream().allMatch(KotlinLibrary::isDelegate)
                 && graph.calling(name)

@@ -96,9 +96,8 @@ public record HandOffs(CallGraph graph) {
     /** Whether a library is known to run the task of a call on another thread. */
     public boolean changesThread(TypedBody body, Expression.Call call) {
         return body.targets(call).isEmpty()
-                && (graph.module().withSupertypes(body.owner(call)).stream()
-                                .anyMatch(type -> BackgroundWork.changesThread(type, call.name()))
-                        || BackgroundWork.changesThread(body.owner(call), call.name())
+                && (graph.module()
+                                .hasSupertype(body.owner(call), type -> BackgroundWork.changesThread(type, call.name()))
                         || (!call.arguments().isEmpty() && Placements.isParallel(body.syntax(), call)));
     }
 

@@ -113,7 +113,7 @@ public record SecondCallers(CallGraph graph) {
                 && !libraryTypes(inherited).allMatch(type -> isOfRepository(inherited, type));
     }
 
-    private Stream<String> libraryTypes(Member member) {
+    Stream<String> libraryTypes(Member member) {
         return graph.module().withSupertypes(member.className()).stream()
                 .filter(type -> !graph.isApplication(type) && !type.equals(Names.OBJECT));
     }

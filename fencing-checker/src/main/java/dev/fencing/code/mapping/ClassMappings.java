@@ -152,7 +152,7 @@ public record ClassMappings(ProgramIndex module) {
     }
 
     /** Returns the value of an annotation element, unless it is blank. */
-    Optional<String> text(Annotation annotation, String element, Known in) {
+    public Optional<String> text(Annotation annotation, String element, Known in) {
         return module.strings(annotation, element, in).stream().findFirst().filter(found -> !found.isBlank());
     }
 

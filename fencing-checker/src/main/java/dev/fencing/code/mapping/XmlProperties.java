@@ -1,5 +1,6 @@
 package dev.fencing.code.mapping;
 
+import dev.fencing.budget.Worklist;
 import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -7,8 +8,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.table.MappedClass;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,10 +48,9 @@ final class XmlProperties {
             return Optional.empty();
         }
         Set<String> names = new HashSet<>();
-        Deque<String> pending = new ArrayDeque<>();
-        mappings.forEach(each -> pending.addAll(each.properties().orElseThrow()));
-        while (!pending.isEmpty()) {
-            String name = pending.pop();
+        Worklist<String> pending = Worklist.of(List.of());
+        mappings.forEach(each -> each.properties().orElseThrow().forEach(pending::add));
+        for (String name : pending) {
             if (names.add(name)) {
                 // The accessors that Lombok generates for isOpen are those of the property open.
                 names.add("is" + Names.capitalize(name));

@@ -162,10 +162,9 @@ final class NameUses {
     }
 
     private static Stream<KnownField> injectedFields(Known in) {
-        return in.type().fields().stream()
-                .filter(each ->
-                        each.initializer().isEmpty() && !each.annotations().isEmpty())
-                .map(each -> new KnownField(in, each));
+        return in.fields()
+                .filter(each -> each.field().initializer().isEmpty()
+                        && !each.field().annotations().isEmpty());
     }
 
     private static String relaxed(String key) {

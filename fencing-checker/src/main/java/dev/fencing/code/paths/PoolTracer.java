@@ -291,8 +291,8 @@ public final class PoolTracer {
                 ? body.targets(call).stream()
                         .filter(each -> classes.contains(each.className())
                                 || !graph.module()
-                                        .withSupertypes(each.className())
-                                        .contains(body.member().className()))
+                                        .isSubtype(
+                                                each.className(), body.member().className()))
                         .toList()
                 : body.targets(call);
     }
@@ -305,8 +305,7 @@ public final class PoolTracer {
         List<Mention> assigned = graph.module()
                 .shared(
                         Assigned.class,
-                        known.in().file().path() + "#" + known.in().type().qualifiedName() + "."
-                                + known.field().name(),
+                        known.in().file().path() + "#" + known.qualifiedName(),
                         () -> new Assigned(assigned(known)))
                 .values();
         return assigned.isEmpty()

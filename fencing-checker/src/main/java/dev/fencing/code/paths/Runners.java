@@ -250,7 +250,7 @@ final class Runners {
     private void inCall(Value value, Expression.Call call, int position) {
         Member member = value.at().member();
         List<Member> callees = graph.body(member).targets(call).stream()
-                .filter(each -> each.hasBody() && !each.isCompiled())
+                .filter(Member::hasSourceBody)
                 .toList();
         if (position >= 0 && effects.escapes(value.at(), call, position, callees)) {
             complete = false;

@@ -165,10 +165,7 @@ public final class UnexplainedCalls {
                 .flatMap(DeferredStatements::of)
                 .map(body -> body.anyWord((word, end) -> names.test(word)))
                 .orElseGet(() -> Trees.find(member.method(), Expression.class)
-                        .anyMatch(each -> (each instanceof Expression.Call
-                                        || each instanceof Expression.New
-                                        || each instanceof Expression.Reference)
-                                && mayBeOne(each, names)));
+                        .anyMatch(each -> Trees.isCall(each) && mayBeOne(each, names)));
     }
 
     /** Rules most calls out by their name and by what the compiler has told, before anything is resolved. */

@@ -85,8 +85,7 @@ public final class JobStartCheck {
                 || (orm.hasTransactionFence() && !orm.declarations().claims().isEmpty())) {
             graph.members(file).forEach(member -> lostUpdates.check(member, findings));
         }
-        if (SourceText.contains(file, "CurrentJob")
-                && orm.declarations().fenced().stream().anyMatch(FencedTable::hasEpochColumn)) {
+        if (SourceText.contains(file, "CurrentJob") && orm.hasEpochFence()) {
             graph.members(file).forEach(member -> new CurrentJobCheck(graph).check(member, findings));
         }
         if (isNeeded || hasWriters) {

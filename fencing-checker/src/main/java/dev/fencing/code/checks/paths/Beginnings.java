@@ -120,11 +120,10 @@ final class Beginnings {
         Member member = code.member();
         EntryPoints entries = EntryPoints.of(graph);
         // A path can also be cut short, in a method that has callers, because they are unknown entry points.
-        boolean uncalled =
-                JobCode.of(graph.module()).at(graph.body(member), code.at()).isEmpty()
-                        && (entries.isUncalled(member)
-                                || ((start == Start.UNKNOWN || start == Start.POSSIBLE)
-                                        && entries.of(member).isEmpty()));
+        boolean uncalled = !JobCode.covers(graph, member, code.at())
+                && (entries.isUncalled(member)
+                        || ((start == Start.UNKNOWN || start == Start.POSSIBLE)
+                                && entries.of(member).isEmpty()));
         return inJobCode || mayBeJob(member, start)
                 ? new Beginning(Origin.JOB, calls, jobs.at(member, code.at()), uncalled)
                 : new Beginning(Origin.OTHER, calls, List.of(), uncalled);

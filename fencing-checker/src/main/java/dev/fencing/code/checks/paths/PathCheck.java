@@ -240,10 +240,7 @@ public final class PathCheck {
     private Object cause(ReportedPath route) {
         PathStep step = route.step();
         return step.own()
-                .filter(write -> write.site()
-                                .filter(site -> site.kind().equals("DIRTY CHECK"))
-                                .isPresent()
-                        && isOwnTransaction(route))
+                .filter(write -> PathEvidence.isDirtyCheck(write) && isOwnTransaction(route))
                 .<Object>map(write -> List.of(write.subject(), table(route)))
                 .orElse(step.at().span());
     }

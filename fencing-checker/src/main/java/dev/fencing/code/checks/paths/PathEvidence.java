@@ -132,7 +132,7 @@ final class PathEvidence {
         return "";
     }
 
-    private static boolean isDirtyCheck(PathWrite write) {
+    static boolean isDirtyCheck(PathWrite write) {
         return write.site()
                 .filter(site -> site.kind().equals(OrmWrites.DIRTY_CHECK))
                 .isPresent();
