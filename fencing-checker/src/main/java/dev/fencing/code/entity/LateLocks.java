@@ -62,15 +62,8 @@ public record LateLocks(CallGraph graph) {
         if (Trees.hasAnnotation(annotations, "EntityGraph")) {
             return because("its entity graph", "load the association afterwards");
         }
-        boolean hasUnknownHint = annotations.stream()
-                .filter(each -> each.is("QueryHints"))
-                .flatMap(each -> each.value("value").stream())
-                .flatMap(hints -> Trees.elements(hints).stream())
-                .anyMatch(each -> !(each instanceof Expression.Annotated hint
-                        && hint.annotation()
-                                .value("name")
-                                .filter(name -> keepsLock(name, method))
-                                .isPresent()));
+        boolean hasUnknownHint = hintNames(annotations.stream())
+                .anyMatch(hint -> hint.filter(name -> keepsLock(name, method)).isEmpty());
         if (hasUnknownHint) {
             return because("a query hint", "remove it");
         } else if (!Trees.hasAnnotation(annotations, "Query")
@@ -149,13 +142,8 @@ public record LateLocks(CallGraph graph) {
      */
     public boolean mayLoadReadOnly(TypedBody body, Expression.Call call) {
         Stream<Mention> declared = body.targets(call).stream()
-                .flatMap(method -> graph.inheritedAnnotations(method)
-                        .filter(each -> each.is("QueryHints"))
-                        .flatMap(each -> each.value("value").stream())
-                        .flatMap(hints -> Trees.elements(hints).stream())
-                        .flatMap(each -> each instanceof Expression.Annotated hint
-                                ? hint.annotation().value("name").stream()
-                                : Stream.empty())
+                .flatMap(method -> hintNames(graph.inheritedAnnotations(method))
+                        .flatMap(Optional::stream)
                         .map(name -> new Mention(method, name)));
         List<Mention> steps =
                 body.targets(call).isEmpty() ? settings(body, call).toList() : List.of();
@@ -174,6 +162,17 @@ public record LateLocks(CallGraph graph) {
                                                 .stream(),
                                         Stream.of(Trees.nameOf(name.at())))))
                 .anyMatch(each -> each.matches("(?i).*read_?only"));
+    }
+
+    /** Returns the name of each hint in {@code @QueryHints}. It is empty for a hint that cannot be read. */
+    private static Stream<Optional<Expression>> hintNames(Stream<Annotation> annotations) {
+        return annotations
+                .filter(each -> each.is("QueryHints"))
+                .flatMap(each -> each.value("value").stream())
+                .flatMap(hints -> Trees.elements(hints).stream())
+                .map(each -> each instanceof Expression.Annotated hint
+                        ? hint.annotation().value("name")
+                        : Optional.empty());
     }
 
     /** Judges the joins that every query of an entity has. */

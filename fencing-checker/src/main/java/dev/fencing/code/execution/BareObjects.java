@@ -10,7 +10,6 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -123,7 +122,8 @@ public final class BareObjects {
         if (!(value.at() instanceof Expression.Call call) || body.type(call).isContainer()) {
             return false;
         } else if (!body.targets(call).isEmpty()) {
-            return body.targets(call).stream().allMatch(each -> declaresBean(each) && !Components.runsAtEachCall(each));
+            return body.targets(call).stream()
+                    .allMatch(each -> Components.declaresBean(graph, each) && !Components.runsAtEachCall(each));
         }
         String owner = body.owner(call);
         return call.name().equals("getClass")
@@ -143,10 +143,6 @@ public final class BareObjects {
                 .filter(call -> call.name().equals(BodySyntax.CONSTRUCTOR)
                         || body.targets(call).isEmpty())
                 .map(call -> new Mention(use.member(), call));
-    }
-
-    private boolean declaresBean(Member method) {
-        return graph.methodAnnotations(method).anyMatch(ThreadTransactions::declaresBean);
     }
 
     /** Whether the sources create an object of a class, other than only to give it to Spring. */
@@ -176,7 +172,7 @@ public final class BareObjects {
     private boolean isOnlyBean(TypedBody body, Expression.New made) {
         Member method = body.member();
         BodySyntax syntax = body.syntax();
-        return declaresBean(method)
+        return Components.declaresBean(graph, method)
                 && (graph.callers(method).isEmpty() || returnsBeanToCallers(method))
                 && syntax.initialized(made).map(syntax::uses).orElse(List.of(made)).stream()
                         .allMatch(use -> BodySyntax.position(syntax.results(method.method()), use) >= 0

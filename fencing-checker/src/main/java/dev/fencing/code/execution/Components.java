@@ -60,6 +60,11 @@ public final class Components {
                         .toList();
     }
 
+    /** Whether a method has or inherits {@code @Bean}. */
+    public static boolean declaresBean(CallGraph graph, Member method) {
+        return graph.methodAnnotations(method).anyMatch(ThreadTransactions::declaresBean);
+    }
+
     /** Whether Spring is known not to intercept the calls of a bean method, so that each makes a new object. */
     public static boolean runsAtEachCall(Member bean) {
         List<Annotation> onClass = bean.in().type().annotations();

@@ -32,6 +32,11 @@ public record DeclaredTransactions(CallGraph graph) {
         return of(member).filter(TransactionalAnnotation::opens).isPresent();
     }
 
+    /** Returns the nearest one if it opens a transaction that is not known to be read-only. */
+    public Optional<TransactionalAnnotation> writable(Member member) {
+        return of(member).filter(each -> each.opens() && !each.isReadOnly());
+    }
+
     /** Whether the nearest one is on the method, or on one that it overrides, rather than on a class. */
     boolean isOnMethod(Member member) {
         return graph.inheritedAnnotations(member).anyMatch(each -> each.is(Transactions.ANNOTATION));

@@ -119,12 +119,10 @@ public final class JobStarts {
         }
         boolean proxied = !Trees.isItself(body.receiver(call));
         return FrameworkCalls.of(graph).inPlace(body, call).stream().flatMap(callee -> {
-            if (proxied && Placements.of(graph).isAsynchronous(callee)) {
+            if (proxied && placements.isAsynchronous(callee)) {
                 return Stream.empty();
             } else if (jobs.annotation(callee).isPresent()) {
-                return ProxyTracer.of(graph)
-                                .withoutProxy(body.member(), body.receiver(call))
-                                .isPresent()
+                return ProxyTracer.of(graph).isBypassed(body, call)
                         ? Stream.empty()
                         : Stream.of(new Start(callee, Optional.empty()));
             }
@@ -140,9 +138,7 @@ public final class JobStarts {
     private Set<Start> inCallersTransaction(Member member) {
         TypedBody body = graph.body(member);
         return body.syntax().calls().stream()
-                .filter(call -> !isInTemplate(body, call)
-                        && placements.of(member, call).stream()
-                                .anyMatch(each -> each == Placement.INLINE || each == Placement.SEPARATE))
+                .filter(call -> !isInTemplate(body, call) && placements.runsDuringCall(member, call))
                 .flatMap(call -> all(body, call))
                 .collect(Collectors.toSet());
     }

@@ -26,16 +26,10 @@ public final class JobThreadCode {
                 .anyMatch(each -> each == Placement.FENCED || each == Placement.LEASED)) {
             return Set.of(member);
         }
-        boolean staysInJob = staysOnIt(member, code)
+        boolean staysInJob = placements.runsDuringCall(member, code)
                 || placements.of(member, code).stream()
                         .anyMatch(each -> each == Placement.CARRIED || each == Placement.SUSPENDED);
         return staysInJob ? reaching.get(member) : Set.of();
-    }
-
-    /** Whether code runs during a call of its member, on the same thread. */
-    boolean staysOnIt(Member member, Expression code) {
-        Set<Placement> places = placements.of(member, code);
-        return places.contains(Placement.INLINE) || places.contains(Placement.SEPARATE);
     }
 
     private Set<Member> jobsThatCall(Member member) {

@@ -8,7 +8,6 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.tree.Expression;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -32,9 +31,7 @@ public record OpenTransactions(CallGraph graph) {
         Worklist<Mention> places = Worklist.byIdentity(new Mention(member, code), Mention::at);
         for (Mention place : places) {
             if (templates(place.member(), place.at()).findAny().isPresent()
-                    || declared(place.member())
-                            .filter(each -> !each.isReadOnly())
-                            .isPresent()
+                    || new DeclaredTransactions(graph).writable(place.member()).isPresent()
                     || graph.body(place.member()).syntax().calls().stream()
                             .anyMatch(call -> call.name().equals("commit"))) {
                 return true;
@@ -53,7 +50,7 @@ public record OpenTransactions(CallGraph graph) {
     private boolean isAlwaysOpen(Member member) {
         Worklist<Member> pending = Worklist.of(List.of(member));
         for (Member next : pending) {
-            if (declared(next).isPresent()) {
+            if (new DeclaredTransactions(graph).opens(next)) {
                 continue;
             } else if (!joinsCaller(next) || graph.callers(next).isEmpty()) {
                 return false;
@@ -64,10 +61,6 @@ public record OpenTransactions(CallGraph graph) {
                     .forEach(site -> pending.add(site.caller()));
         }
         return true;
-    }
-
-    private Optional<TransactionalAnnotation> declared(Member member) {
-        return new DeclaredTransactions(graph).of(member).filter(TransactionalAnnotation::opens);
     }
 
     private Stream<Expression> templates(Member member, Expression code) {

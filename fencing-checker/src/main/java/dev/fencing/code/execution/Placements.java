@@ -96,6 +96,12 @@ public final class Placements {
         return Set.of(leaving.computeIfAbsent(member, this::leaves) ? Placement.SEPARATE : Placement.INLINE);
     }
 
+    /** Whether code runs during a call of its member, on the same thread. */
+    boolean runsDuringCall(Member member, Expression code) {
+        Set<Placement> places = of(member, code);
+        return places.contains(Placement.INLINE) || places.contains(Placement.SEPARATE);
+    }
+
     /** Whether code in this place may run on another thread than the member's caller. */
     public boolean leavesThread(Member member, Placement place) {
         return place == Placement.ELSEWHERE || (place == Placement.SEPARATE && isAsynchronous(member));
@@ -336,11 +342,8 @@ public final class Placements {
     /** Returns where a method of the application runs its argument, relative to the call. */
     private Stream<Placement> inCallee(TypedBody body, Expression.Call call, Member callee, int position) {
         List<Parameter> parameters = callee.method().parameters();
-        FencedJobMethods jobs = new FencedJobMethods(graph);
-        boolean startsJob = jobs.isJob(callee)
-                && ProxyTracer.of(graph)
-                        .withoutProxy(body.member(), body.receiver(call))
-                        .isEmpty();
+        boolean startsJob = new FencedJobMethods(graph).isJob(callee)
+                && !ProxyTracer.of(graph).isBypassed(body, call);
         return holders.get(new Holder(callee, parameters.get(Math.min(position, parameters.size() - 1)))).stream()
                 .map(each -> leavesThread(callee, each)
                                 || (ON_CALLERS_PATH.contains(each) && inheritsAsync(body, call, callee))

@@ -111,6 +111,11 @@ public final class ProxyTracer {
                 .findFirst();
     }
 
+    /** Whether the receiver of a call may come from {@code this}, {@code super} or {@code new}. */
+    public boolean isBypassed(TypedBody body, Expression.Call call) {
+        return withoutProxy(body.member(), body.receiver(call)).isPresent();
+    }
+
     /** Whether the receiver of a call is always one that Spring has injected. */
     public boolean isOnInjectedBean(Member caller, Expression.Call call) {
         return origins(caller, graph.body(caller).receiver(call)).stream().allMatch(this::isInjected);
@@ -145,7 +150,7 @@ public final class ProxyTracer {
         TypedBody body = graph.body(member);
         if (graph.parameter(origin) >= 0) {
             return isInjection(member)
-                    || graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean)
+                    || Components.declaresBean(graph, member)
                     || (member.isConstructor() && !objects.areConstructed(member.className()));
         } else if (origin.at() instanceof Expression.Call call) {
             return body.targets(call).isEmpty() && SpringTransactions.returnsProxy(body.owner(call), call.name());

@@ -141,14 +141,13 @@ public final class TemplateSettings {
      * name.
      */
     private Set<Object> injected(Member member, String name, List<Annotation> annotations) {
-        // A qualifier counts even if its value is unknown.
-        boolean isQualified =
-                BeanMethods.of(graph).qualifier(member.in(), annotations).isPresent()
-                        || annotations.stream()
-                                .anyMatch(each -> DataSources.qualifier(Names.simple(each.type()))
-                                        .flatMap(each::value)
-                                        .isPresent());
         BeanMethods beans = BeanMethods.of(graph);
+        // A qualifier counts even if its value is unknown.
+        boolean isQualified = beans.qualifier(member.in(), annotations).isPresent()
+                || annotations.stream()
+                        .anyMatch(each -> DataSources.qualifier(Names.simple(each.type()))
+                                .flatMap(each::value)
+                                .isPresent());
         List<Member> all = beans.ofType(TransactionSettings::isTemplate);
         if (all.isEmpty()) {
             return Set.of(isQualified ? Origin.UNKNOWN : Origin.BOOT);

@@ -50,7 +50,7 @@ public final class TransactionLoops {
 
     private final CallGraph graph;
     private final FencedJobMethods jobs;
-    private final JobThreadCode thread;
+    private final Placements placements;
     private final DeclaredTransactions declared;
     private final TemplateSettings templates;
     private final BiPredicate<TypedBody, Expression.Call> commitsAlone;
@@ -63,7 +63,7 @@ public final class TransactionLoops {
         this.commitsAlone = commitsAlone;
         this.graph = graph;
         this.jobs = new FencedJobMethods(graph);
-        this.thread = new JobThreadCode(graph);
+        this.placements = Placements.of(graph);
         this.declared = new DeclaredTransactions(graph);
         this.templates = TemplateSettings.of(graph);
     }
@@ -78,7 +78,7 @@ public final class TransactionLoops {
     private Set<Commit> example(Member member) {
         TypedBody body = graph.body(member);
         return body.syntax().calls().stream()
-                .filter(call -> thread.staysOnIt(member, call) && !isInTransaction(body, call))
+                .filter(call -> placements.runsDuringCall(member, call) && !isInTransaction(body, call))
                 .flatMap(call -> by(body, call)
                         .map(each -> each.loop().isEmpty() && isRepeated(body, call)
                                 ? new Commit(each.opener(), each.kind(), Optional.of(member))
@@ -99,8 +99,7 @@ public final class TransactionLoops {
         }
         boolean proxied = !Trees.isItself(body.receiver(call));
         return FrameworkCalls.of(graph).inPlace(body, call).stream()
-                .filter(callee ->
-                        !jobs.isJob(callee) && !(proxied && Placements.of(graph).isAsynchronous(callee)))
+                .filter(callee -> !jobs.isJob(callee) && !(proxied && placements.isAsynchronous(callee)))
                 .flatMap(callee -> {
                     Optional<TransactionalAnnotation> transaction =
                             declared.of(callee).filter(any -> proxied);

@@ -21,17 +21,18 @@ import java.util.stream.Stream;
 final class NonJobCoverage {
 
     private final CallGraph graph;
+    private final Roles roles;
     private final TypeArguments types;
     private final Map<String, Boolean> withWriters = new HashMap<>();
 
     NonJobCoverage(CallGraph graph, TypeArguments types) {
         this.graph = graph;
+        this.roles = new Roles(graph.module());
         this.types = types;
     }
 
     /** Returns a write as the callers of a member see it, which may be a non-job writer for its table. */
     Reach cover(Member member, Reach reach) {
-        Roles roles = new Roles(graph.module());
         if (!names(roles.nonJobTables(member), reach)) {
             return coverEveryHeir(member, reach) ? reach.coveredByOwnObject() : reach;
         }
@@ -61,7 +62,7 @@ final class NonJobCoverage {
     boolean coverEveryHeir(Member member, Reach reach) {
         return hasWriterBelow(member.className())
                 && !reach.table().hasEpochColumn()
-                && !new Roles(graph.module()).isJob(member)
+                && !roles.isJob(member)
                 && (reach.open().isPresent() || member.in().isAbstract())
                 && areWriters(
                         graph.module().implementations().named(member.className()).stream()
@@ -76,26 +77,24 @@ final class NonJobCoverage {
         if (!(at instanceof Expression.Call call)
                 || reach.table().hasEpochColumn()
                 || Trees.isItself(body.receiver(call))
-                || callee.filter(new Roles(graph.module())::isJob).isPresent()) {
+                || callee.filter(roles::isJob).isPresent()) {
             return reach;
         }
         String type = body.type(body.receiver(call)).name();
         if (!hasWriterBelow(type) || !graph.isApplication(type)) {
             return reach;
         }
-        boolean declared =
-                graph.module().signature(type).filter(in -> isWriter(in, reach)).isPresent();
-        boolean isAbstract =
-                graph.module().signature(type).filter(Known::isAbstract).isPresent();
+        Optional<Known> receiver = graph.module().signature(type);
+        boolean declared = receiver.filter(in -> isWriter(in, reach)).isPresent();
+        boolean isAbstract = receiver.filter(Known::isAbstract).isPresent();
         // A callee of the application decides for itself which of its parts the annotation of its class covers.
         boolean inherited = callee.filter(each -> isWriter(each.in(), reach)).isEmpty();
         List<Known> classes = declared
-                ? graph.module().signature(type).stream().toList()
+                ? receiver.stream().toList()
                 : isAbstract ? graph.module().implementations().named(type) : List.of();
         if (!inherited || !(declared || areWriters(classes, reach))) {
             return reach;
         }
-        Roles roles = new Roles(graph.module());
         return classes.stream()
                         .allMatch(
                                 in -> roles.isBackgroundWriter(in, reach.table().name()::matches))
@@ -110,9 +109,8 @@ final class NonJobCoverage {
                 key -> Stream.concat(
                                 graph.module().signature(type).stream(),
                                 graph.module().implementations().named(type).stream())
-                        .anyMatch(each -> !new Roles(graph.module())
-                                .nonJobTables(each, Optional.empty())
-                                .isEmpty()));
+                        .anyMatch(each ->
+                                !roles.nonJobTables(each, Optional.empty()).isEmpty()));
     }
 
     private boolean areWriters(List<Known> types, Reach reach) {
@@ -121,7 +119,7 @@ final class NonJobCoverage {
     }
 
     private boolean isWriter(Known type, Reach reach) {
-        return names(new Roles(graph.module()).nonJobTables(type, Optional.empty()), reach);
+        return names(roles.nonJobTables(type, Optional.empty()), reach);
     }
 
     private static boolean names(Map<TableName, String> tables, Reach reach) {

@@ -5,7 +5,6 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Conventions;
-import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -233,7 +232,7 @@ final class Runners {
             pending.add(value.to(lambda));
         } else if (frame != null) {
             pending.add(new Value(frame.call(), value.part(), value.stored(), frame.caller()));
-        } else if (graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean)) {
+        } else if (Components.declaresBean(graph, member)) {
             // The framework may call the methods of a bean that has the statement in a field.
             complete &= value.part().isEmpty()
                     || !graph.isApplication(

@@ -37,7 +37,7 @@ record TransactionManagers(CallGraph graph, BeanMethods beans) {
     }
 
     private Optional<TransactionalAnnotation> declared(Member member) {
-        return new DeclaredTransactions(graph).of(member).filter(each -> each.opens() && !each.isReadOnly());
+        return new DeclaredTransactions(graph).writable(member);
     }
 
     private Stream<Match> begunIn(Member member) {

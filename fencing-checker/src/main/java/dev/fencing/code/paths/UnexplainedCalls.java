@@ -173,17 +173,16 @@ public final class UnexplainedCalls {
         String name = Trees.methodOf(call);
         if (!names.test(name) || signs.isAlwaysPassive(name)) {
             return false;
-        } else if (name.equals(BodySyntax.CONSTRUCTOR)) {
-            Expression created =
-                    call instanceof Expression.Call made ? made.receiver().orElse(call) : call;
-            return created.facts()
+        }
+        Expression on = call instanceof Expression.Call made ? made.receiver().orElse(call) : call;
+        if (name.equals(BodySyntax.CONSTRUCTOR)) {
+            return on.facts()
                     .type()
                     .map(type -> module.hasSupertype(type, each -> signs.namesWrite(Names.simple(each))))
                     .orElse(true);
         }
         String owner = call.facts().owner().orElse("");
         // Inference can know more than the compiler about other receivers, but not about a field.
-        Expression on = call instanceof Expression.Call made ? made.receiver().orElse(call) : call;
         boolean isField = on instanceof Expression.Name && on.facts().owner().isPresent();
         return !owner.startsWith("java.")
                 && module.type(owner)

@@ -129,8 +129,7 @@ record CurrentJobCheck(CallGraph graph) {
     }
 
     private boolean bypassesProxy(Links.Link link) {
-        Expression receiver = graph.body(link.caller()).receiver(link.call());
-        return ProxyTracer.of(graph).withoutProxy(link.caller(), receiver).isPresent();
+        return ProxyTracer.of(graph).isBypassed(graph.body(link.caller()), link.call());
     }
 
     /** Whether a call goes to another thread, to which nothing carries the job. */

@@ -6,7 +6,6 @@ import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Quartz;
-import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -72,7 +71,7 @@ record QuartzFactories(CallGraph graph, Member job) {
 
     /** A bean replaces Boot's scheduler. Any other may run beside it. */
     private boolean isForJob(Member setUp) {
-        return declaresBean(setUp)
+        return Components.declaresBean(graph, setUp)
                 || graph.module()
                         .mentions()
                         .find(job.in().type().name(), setUp.in().file())
@@ -97,7 +96,7 @@ record QuartzFactories(CallGraph graph, Member job) {
                         && fits.test(in.type().qualifiedName()))
                 .toList();
         List<Mention> results = graph.inFilesWith("Bean")
-                .filter(each -> declaresBean(each) && fits.test(module.resultOf(each)))
+                .filter(each -> Components.declaresBean(graph, each) && fits.test(module.resultOf(each)))
                 .flatMap(graph::results)
                 .flatMap(this::origins)
                 .toList();
@@ -162,9 +161,5 @@ record QuartzFactories(CallGraph graph, Member job) {
 
     private static boolean isCreation(Mention value) {
         return value.at() instanceof Expression.New || Trees.isFunction(value.at());
-    }
-
-    private boolean declaresBean(Member method) {
-        return graph.methodAnnotations(method).anyMatch(ThreadTransactions::declaresBean);
     }
 }

@@ -196,7 +196,7 @@ final class Triggers {
 
     private boolean mayBeMulticasterBean(Mention origin) {
         Member member = origin.member();
-        if (graph.methodAnnotations(member).anyMatch(ThreadTransactions::declaresBean)) {
+        if (Components.declaresBean(graph, member)) {
             List<String> names = Components.namesOf(module, member);
             return names.isEmpty() || names.contains(ThreadTransactions.MULTICASTER) || graph.parameter(origin) >= 0;
         }
