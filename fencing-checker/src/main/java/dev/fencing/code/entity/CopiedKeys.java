@@ -4,23 +4,14 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Recognises generated code that copies a key by its name: a mapper, a copier of properties or {@code toBuilder()}. */
-final class CopiedKeys {
-    private final CallGraph graph;
-    private final Set<String> names;
-
-    CopiedKeys(CallGraph graph, List<KnownField> keys) {
-        this.graph = graph;
-        this.names = keys.stream().map(key -> key.field().name()).collect(Collectors.toSet());
-    }
+record CopiedKeys(CallGraph graph, Set<String> names) {
 
     /** @param made a call without source that makes or fills the saved object */
     boolean isCopiedBy(Mention made) {

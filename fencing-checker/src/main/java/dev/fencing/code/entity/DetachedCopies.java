@@ -18,22 +18,10 @@ import java.util.Optional;
  * goes by types: each value that can lead to the entity must be new, or have been loaded in the transaction of the
  * merge.
  */
-public final class DetachedCopies {
+public record DetachedCopies(OrmAnalysis orm, Entity entity) {
 
     /** A method that supplies values, and whether all of it is known to run in the transaction of the merge. */
     private record Supplying(Member member, Optional<Expression> towardsMerge, boolean isJoined) {}
-
-    private final OrmAnalysis orm;
-    private final CallGraph graph;
-    private final Entity entity;
-    private final OpenTransactions transactions;
-
-    public DetachedCopies(OrmAnalysis orm, Entity entity) {
-        this.orm = orm;
-        this.graph = orm.graph();
-        this.entity = entity;
-        this.transactions = new OpenTransactions(graph);
-    }
 
     /** Whether merging an object of another entity cascades to this one. */
     public boolean isMergedWith(Entity parent) {
@@ -46,7 +34,7 @@ public final class DetachedCopies {
                     Worklist<Supplying> pending =
                             Worklist.of(List.of(new Supplying(merge.member(), Optional.of(merge.at()), true)));
                     for (Supplying code : pending) {
-                        TypedBody body = graph.body(code.member());
+                        TypedBody body = orm.graph().body(code.member());
                         for (Expression value : body.syntax().expressions()) {
                             Budget.spend(10);
                             if (leadsToEntity(body.type(value).content().name())
@@ -70,11 +58,15 @@ public final class DetachedCopies {
                                 || (access instanceof Expression.Call call
                                         && call.arguments().isEmpty()))
                         .map(body::type)
-                        .filter(type -> type.isKnown() && !type.isContainer() && !graph.isApplication(type.name()))
+                        .filter(type -> type.isKnown()
+                                && !type.isContainer()
+                                && !orm.graph().isApplication(type.name()))
                         .isPresent();
     }
 
     private boolean mayBeDetached(Supplying code, Expression value, Worklist<Supplying> pending) {
+        CallGraph graph = orm.graph();
+        OpenTransactions transactions = new OpenTransactions(graph);
         Member member = code.member();
         TypedBody body = graph.body(member);
         if (value instanceof Expression.New) {

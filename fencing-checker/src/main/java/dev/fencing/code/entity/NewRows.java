@@ -139,7 +139,7 @@ public final class NewRows {
         // The method may set the key through another name for the object, such as a lambda's parameter.
         TypedBody body = graph.body(member);
         body.syntax().expressions().forEach(each -> keys.addAll(keysAt(body, each, new HashSet<>())));
-        CopiedKeys copied = new CopiedKeys(graph, keyFields);
+        CopiedKeys copied = new CopiedKeys(graph, keyNames());
         return !hasOnlyNewKeys() || generated.stream().anyMatch(copied::isCopiedBy);
     }
 
@@ -262,8 +262,7 @@ public final class NewRows {
         isCreated = true;
         isTraced &= last.name().equals("build")
                 && steps.stream().anyMatch(step -> step.name().equals("builder"));
-        Set<String> setters =
-                keyFields.stream().map(key -> key.field().name()).collect(Collectors.toCollection(HashSet::new));
+        Set<String> setters = new HashSet<>(keyNames());
         for (Method method : entity.in().type().methods()) {
             if (Trees.hasAnnotation(method.annotations(), "Builder")) {
                 TypedBody code = graph.body(new Member(entity.in(), method));
@@ -345,6 +344,10 @@ public final class NewRows {
                 .map(position -> new Mention(caller.member(), call.arguments().get(position)))
                 .findFirst()
                 .orElse(key);
+    }
+
+    private Set<String> keyNames() {
+        return keyFields.stream().map(key -> key.field().name()).collect(Collectors.toSet());
     }
 
     private boolean isKey(TypedBody body, Expression access) {

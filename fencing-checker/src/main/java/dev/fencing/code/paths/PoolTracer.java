@@ -34,23 +34,13 @@ import java.util.stream.Stream;
 /**
  * Traces the object that executes a write back to its connection pool. A job fences only the application's own
  * {@code DataSource}, which is the one that Spring injects by default, or else a {@code FencingDataSource}.
+ *
+ * @param self the class of the object that runs the write, if only its own overrides count
  */
-public final class PoolTracer {
+public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> self) {
 
     /** The values that a field is given, which all writes through it ask for. */
     private record Assigned(List<Mention> values) {}
-
-    private final CallGraph graph;
-    private final BeanMethods beans;
-
-    /** The class of the object that runs the write, if only its own overrides count. */
-    private final Optional<String> self;
-
-    private PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> self) {
-        this.graph = graph;
-        this.beans = beans;
-        this.self = self;
-    }
 
     public static PoolTracer of(CallGraph graph) {
         return graph.module()

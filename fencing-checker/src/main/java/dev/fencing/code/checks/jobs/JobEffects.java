@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Lists the requests, messages and mail that jobs send, which no fence can stop. This type is internal. */
-public final class JobEffects {
+public record JobEffects(CallGraph graph) {
 
     /**
      * A call with an effect outside the database.
@@ -30,12 +30,6 @@ public final class JobEffects {
 
     /** The calls of a member that run in a job. */
     private record Part(Member member, Predicate<Expression.Call> calls) {}
-
-    private final CallGraph graph;
-
-    private JobEffects(CallGraph graph) {
-        this.graph = graph;
-    }
 
     /** Returns the effects that code under a lease reaches, in source order. */
     public static List<Effect> in(ProgramIndex module) {
