@@ -5,6 +5,7 @@ import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.mapping.EntityTables;
 import dev.fencing.code.mapping.NameFacts;
+import dev.fencing.code.mapping.OwnTables;
 import dev.fencing.code.mapping.PrimaryNames;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -68,7 +69,7 @@ public final class MappedTables {
                             + ", which has no table of its own, so its declaration protects nothing.",
                     "Name the table in the annotation, or remove it."));
         }
-        List<TableName> others = EntityTables.of(module).misnamed(type);
+        List<TableName> others = EntityTables.of(module).own().misnamed(type);
         if (others.isEmpty() || !isStored(module, type)) {
             return Optional.empty();
         }
@@ -84,7 +85,7 @@ public final class MappedTables {
     /** Returns a note for each class whose declarations may not protect its rows, unless it gets a finding. */
     public static List<String> doubts(ProgramIndex module, boolean seesBuild) {
         ClassMappings mappings = new ClassMappings(module);
-        EntityTables tables = EntityTables.of(module);
+        OwnTables tables = EntityTables.of(module).own();
         return module.allTypes()
                 .filter(in -> !tables.doubtful(in).isEmpty() && isStored(module, in))
                 .filter(in -> !seesBuild || mistakeOf(module, in).isEmpty())

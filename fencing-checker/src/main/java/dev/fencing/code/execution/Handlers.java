@@ -6,7 +6,6 @@ import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.HandlerNames;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
 import java.util.Collection;
@@ -26,12 +25,10 @@ public final class Handlers {
     private static final Set<Start> MAY_HANDLE = Set.of(Start.REQUEST, Start.NON_JOB, Start.UNKNOWN);
 
     private final CallGraph graph;
-    private final ProgramIndex module;
     private final Map<Member, Boolean> known = new HashMap<>();
 
     private Handlers(CallGraph graph) {
         this.graph = graph;
-        this.module = graph.module();
     }
 
     public static Handlers of(CallGraph graph) {
@@ -57,8 +54,8 @@ public final class Handlers {
         }
         // A library calls this override. Only a request shows that it does not do so for a job, as for run().
         if (entries.isCallback(member)) {
-            return module.methods().callee(member).parameterTypes().stream()
-                    .flatMap(module.names(member.in().file())::possible)
+            return graph.module().methods().callee(member).parameterTypes().stream()
+                    .flatMap(graph.module().names(member.in().file())::possible)
                     .anyMatch(HandlerNames::isRequest);
         }
         // The fallback of an HTTP client inherits the mappings of its interface, but is no controller.
@@ -79,13 +76,13 @@ public final class Handlers {
     private Set<String> withMetaAnnotations(Collection<String> annotations) {
         return Worklist.closure(
                 annotations,
-                name -> module.signature(name).stream()
+                name -> graph.module().signature(name).stream()
                         .flatMap(in -> names(in, in.type().annotations())));
     }
 
     private Stream<String> names(Known in, List<Annotation> annotations) {
         return annotations.stream()
-                .map(each -> module.qualified(each.type(), in))
-                .flatMap(module.names(in.file())::possible);
+                .map(each -> graph.module().qualified(each.type(), in))
+                .flatMap(graph.module().names(in.file())::possible);
     }
 }

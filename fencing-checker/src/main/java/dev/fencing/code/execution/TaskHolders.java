@@ -4,7 +4,6 @@ import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Field;
@@ -20,12 +19,10 @@ import java.util.stream.Stream;
 /** Finds, by their text, the members that may have an object of a class at hand, and so may hand it to a library. */
 final class TaskHolders {
     private final CallGraph graph;
-    private final ProgramIndex module;
     private final Map<String, List<Member>> holders = new HashMap<>();
 
     TaskHolders(CallGraph graph) {
         this.graph = graph;
-        this.module = graph.module();
     }
 
     /**
@@ -36,14 +33,15 @@ final class TaskHolders {
     }
 
     private List<Member> find(String type) {
-        List<Known> classes = Stream.concat(module.type(type).stream(), module.implementations().named(type).stream())
+        List<Known> classes = Stream.concat(
+                        graph.module().type(type).stream(), graph.module().implementations().named(type).stream())
                 .toList();
         Worklist<String> pending =
                 Worklist.of(classes.stream().map(in -> in.type().name()).toList());
         Set<String> words = new LinkedHashSet<>();
         for (String name : pending) {
             words.add(name);
-            for (Known in : module.mentions().filesWith(name).stream()
+            for (Known in : graph.module().mentions().filesWith(name).stream()
                     .flatMap(file -> Known.in(file).stream())
                     .toList()) {
                 declaredAs(in, name).forEach(words::add);
@@ -59,7 +57,7 @@ final class TaskHolders {
         return Stream.concat(
                         classes.stream().flatMap(in -> graph.members(in.file()).stream()),
                         words.stream()
-                                .flatMap(word -> module.mentions().filesWith(word).stream()
+                                .flatMap(word -> graph.module().mentions().filesWith(word).stream()
                                         .flatMap(file -> graph.members(file).stream()
                                                 .filter(each -> SourceText.names(
                                                         file, each.method().span(), word)))))

@@ -40,13 +40,11 @@ public final class TemplateSettings {
     }
 
     private final CallGraph graph;
-    private final Usages usages;
     private final List<Mention> setters;
     private final Fixpoint<Mention, Object> origins = new Fixpoint<>(this::trace);
 
     private TemplateSettings(CallGraph graph) {
         this.graph = graph;
-        this.usages = new Usages(graph.module());
         this.setters = graph.calling(TransactionSettings::configuresTemplate)
                 .map(graph::body)
                 .flatMap(body -> body.syntax().calls().stream()
@@ -121,10 +119,9 @@ public final class TemplateSettings {
             return results.isEmpty() ? Set.of(Origin.UNKNOWN) : from(results.stream());
         }
         int position = graph.parameter(use);
-        List<Mention> known = (position < 0
-                        ? usages.definitions(use)
-                        : Stream.concat(usages.definitions(use), graph.arguments(member, position)))
-                .toList();
+        Stream<Mention> defined = new Usages(graph.module()).definitions(use);
+        List<Mention> known =
+                (position < 0 ? defined : Stream.concat(defined, graph.arguments(member, position))).toList();
         if (!known.isEmpty()) {
             return from(known.stream());
         }

@@ -49,7 +49,6 @@ public final class TransactionLoops {
             .thenComparing(Commit::kind);
 
     private final CallGraph graph;
-    private final FencedJobMethods jobs;
     private final Placements placements;
     private final DeclaredTransactions declared;
     private final TemplateSettings templates;
@@ -62,7 +61,6 @@ public final class TransactionLoops {
     public TransactionLoops(CallGraph graph, BiPredicate<TypedBody, Expression.Call> commitsAlone) {
         this.commitsAlone = commitsAlone;
         this.graph = graph;
-        this.jobs = new FencedJobMethods(graph);
         this.placements = Placements.of(graph);
         this.declared = new DeclaredTransactions(graph);
         this.templates = TemplateSettings.of(graph);
@@ -99,7 +97,8 @@ public final class TransactionLoops {
         }
         boolean proxied = !Trees.isItself(body.receiver(call));
         return FrameworkCalls.of(graph).inPlace(body, call).stream()
-                .filter(callee -> !jobs.isJob(callee) && !(proxied && placements.isAsynchronous(callee)))
+                .filter(callee ->
+                        !new FencedJobMethods(graph).isJob(callee) && !(proxied && placements.isAsynchronous(callee)))
                 .flatMap(callee -> {
                     Optional<TransactionalAnnotation> transaction =
                             declared.of(callee).filter(any -> proxied);

@@ -65,14 +65,8 @@ public final class EntityTables {
                 own.declaredBy(entity).stream());
     }
 
-    /** Returns the declared tables of a class, if one of them may be its own and nothing tells which. */
-    public List<TableName> doubtful(Known type) {
-        return own.doubtful(type);
-    }
-
-    /** Returns the declared tables of a class, if none is its own and nothing explains them. */
-    public List<TableName> misnamed(Known type) {
-        return own.misnamed(type);
+    public OwnTables own() {
+        return own;
     }
 
     /** A table whose declared name is taken for the result of a naming strategy. */

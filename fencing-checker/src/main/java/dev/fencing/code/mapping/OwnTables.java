@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Finds, among the tables that a class declares by name, the one that holds its own rows under a name that its mapping
  * does not show, as with {@code @FencedTable("t_wallet")} under a naming strategy of the team's own.
  */
-final class OwnTables {
+public final class OwnTables {
 
     /** A plural has at most this many more letters. */
     private static final int PLURAL = 2;
@@ -61,12 +61,12 @@ final class OwnTables {
     }
 
     /** Returns the declared tables of a class, if one of them may be its own and nothing tells which. */
-    List<TableName> doubtful(Known type) {
+    public List<TableName> doubtful(Known type) {
         return declaredBy(type).isPresent() ? List.of() : candidates(type);
     }
 
     /** Returns the declared tables of a class, if none is its own and nothing explains them. */
-    List<TableName> misnamed(Known type) {
+    public List<TableName> misnamed(Known type) {
         if (hasCreatedTable(type)) {
             // The migrations rule out a naming strategy. A second table that they create may be meant.
             return unmapped(type).stream()

@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.jobs;
 
 import dev.fencing.budget.Worklist;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
@@ -29,7 +30,6 @@ import dev.fencing.code.models.orm.PersistenceContextCalls;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
@@ -59,7 +59,7 @@ import org.jspecify.annotations.Nullable;
 final class LostUpdateCheck {
 
     private final OrmAnalysis orm;
-    private final ProgramIndex module;
+    private final CallGraph graph;
     private final JobThreadCode thread;
     private final NonJobUpdates writers;
     private final Paths paths;
@@ -74,10 +74,10 @@ final class LostUpdateCheck {
         this.writes = writes;
         this.effects = new WritingCode(orm, writes);
         this.orm = orm;
+        this.graph = orm.graph();
         this.throughWriters = orm.changes().throughWriters();
-        this.module = orm.graph().module();
-        this.thread = new JobThreadCode(orm.graph());
-        this.writers = new NonJobUpdates(orm.graph(), orm.changes());
+        this.thread = new JobThreadCode(graph);
+        this.writers = new NonJobUpdates(graph, orm.changes());
     }
 
     /** Reports only the first change to each table, because one lock or version corrects them all. */
@@ -113,7 +113,7 @@ final class LostUpdateCheck {
                 .filter(each -> !each.at().span().equals(reported.at().span()))
                 .filter(each -> orm.changed(member, each).getOrDefault(table, List.of()).stream()
                         .anyMatch(FencedEntities::updatesDynamically))
-                .map(each -> new FormerPlaces(module)
+                .map(each -> new FormerPlaces(graph.module())
                         .ofCode(
                                 Rule.UnlockedRead,
                                 member,
@@ -124,9 +124,8 @@ final class LostUpdateCheck {
     /** A non-job writer answers for its change of a parameter, but only the caller knows how that entity was read. */
     private List<Site> changesIn(Member member) {
         if (aboveWriters == null) {
-            aboveWriters = Links.of(orm.graph())
-                    .above(orm.graph()
-                            .inFilesWith("NonJobWriter")
+            aboveWriters = Links.of(graph)
+                    .above(graph.inFilesWith("NonJobWriter")
                             .filter(each -> orm.changesIn(each).stream()
                                     .anyMatch(site -> site.origin().source() == Change.Source.PARAMETER)));
         }
@@ -152,7 +151,7 @@ final class LostUpdateCheck {
 
     /** A trigger or a foreign key can change a row of the table when another table is written. */
     private boolean writesIndirectly(Member writer, FencedTable table) {
-        return Links.of(orm.graph()).below(List.of(writer)).stream()
+        return Links.of(graph).below(List.of(writer)).stream()
                 .flatMap(each -> paths.steps(each).stream())
                 .flatMap(step -> step.own().stream())
                 .anyMatch(write ->
@@ -188,7 +187,7 @@ final class LostUpdateCheck {
     }
 
     private List<Member> findRequests(FencedTable table) {
-        Handlers handlers = Handlers.of(orm.graph());
+        Handlers handlers = Handlers.of(graph);
         return paths.reachingWrites().stream()
                 .filter(each -> handlers.contains(each) && paths.tables(each).contains(table))
                 .sorted(Paths.MEMBER_ORDER)
@@ -203,15 +202,15 @@ final class LostUpdateCheck {
     private List<FencedTable> overwritten(Entity entity, Change change) {
         boolean writesRow = entity.tracked()
                 && change.attribute().filter(Attribute::isCollection).isEmpty()
-                && !new VersionedEntities(module).isVersioned(entity.className());
+                && !new VersionedEntities(graph.module()).isVersioned(entity.className());
         return orm.entities().fenced(entity.rows()).stream()
                 .filter(table -> writesRow && !table.hasEpochColumn())
                 .toList();
     }
 
     private boolean isExposed(Member member, Site site, Entity entity) {
-        TypedBody body = orm.graph().body(member);
-        boolean reloaded = new RowLocks(module)
+        TypedBody body = graph.body(member);
+        boolean reloaded = new RowLocks(graph.module())
                 .reloaded(body)
                 .anyMatch(each -> each.span().end() < site.at().span().start()
                         && orm.entities().of(body.type(each).name()).contains(entity));
@@ -232,19 +231,18 @@ final class LostUpdateCheck {
     }
 
     private boolean changesOnlyDetached(Member helper, Entity entity) {
-        TypedBody body = orm.graph().body(helper);
+        TypedBody body = graph.body(helper);
         return !mayMerge(body, entity)
                 && orm.changes().in(helper).stream().allMatch(each -> followsClear(body, each.at()));
     }
 
     private boolean mayMerge(TypedBody body, Entity entity) {
-        return Links.of(orm.graph()).below(List.of(body.member())).stream()
-                .map(orm.graph()::body)
+        return Links.of(graph).below(List.of(body.member())).stream()
+                .map(graph::body)
                 .anyMatch(in -> in.syntax().calls().stream()
                         .filter(call -> in.operations(call).stream().anyMatch(Operation::isSink))
                         .flatMap(call -> call.arguments().stream())
-                        .anyMatch(each ->
-                                orm.graph().mayBe(in.type(each).content().name(), entity.className())));
+                        .anyMatch(each -> graph.mayBe(in.type(each).content().name(), entity.className())));
     }
 
     /** Whether the persistence context is always cleared between the load of an entity and its change. */
@@ -277,10 +275,10 @@ final class LostUpdateCheck {
         }
         Worklist<Mention> places = Worklist.byIdentity(new Mention(member, code), Mention::at);
         for (Mention place : places) {
-            if (JobCode.of(module).holdsClaimAt(place.member(), place.at())) {
+            if (JobCode.of(graph.module()).holdsClaimAt(place.member(), place.at())) {
                 workers.add(place.member());
             } else if (!JobCode.isNonJobWriter(place.member()) && !isSerializable(place.member())) {
-                Links.of(orm.graph()).to(place.member()).stream()
+                Links.of(graph).to(place.member()).stream()
                         .filter(Links.Link::certain)
                         .forEach(link -> places.add(new Mention(link.caller(), link.call())));
             }
@@ -290,10 +288,10 @@ final class LostUpdateCheck {
 
     /** The level is set by an annotation, or by a call such as {@code withIsolation}. */
     private boolean isSerializable(Member member) {
-        return orm.graph().body(member).syntax().calls().stream()
+        return graph.body(member).syntax().calls().stream()
                         .flatMap(call -> call.arguments().stream())
                         .anyMatch(each -> Trees.nameOf(each).endsWith(EntityLocking.SERIALIZABLE))
-                || new DeclaredTransactions(orm.graph())
+                || new DeclaredTransactions(graph)
                         .of(member)
                         .filter(TransactionalAnnotation::isSerializable)
                         .isPresent();

@@ -1,7 +1,6 @@
 package dev.fencing.code.checks.jobs;
 
 import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.entity.Change;
@@ -47,29 +46,27 @@ final class WritingCode {
             boolean detaches) {}
 
     private final OrmAnalysis orm;
-    private final CallGraph graph;
     private final MethodWrites writes;
     private final Map<Member, Writes> byMember = new HashMap<>();
     private @Nullable Map<String, List<Member>> writersByTable;
 
     WritingCode(OrmAnalysis orm, MethodWrites writes) {
         this.orm = orm;
-        this.graph = orm.graph();
         this.writes = writes;
     }
 
     /** Returns the writes of some members and of all that they reach. */
     List<Writes> below(List<Member> members) {
-        return Links.of(graph).below(members).stream().map(this::of).toList();
+        return Links.of(orm.graph()).below(members).stream().map(this::of).toList();
     }
 
     /** Returns the members whose {@code @NonJobWriter} lists a table. */
     List<Member> nonJobWriters(TableName table) {
         if (writersByTable == null) {
             Map<String, List<Member>> found = new HashMap<>();
-            for (Member member : graph.inFilesWith("NonJobWriter").toList()) {
+            for (Member member : orm.graph().inFilesWith("NonJobWriter").toList()) {
                 for (TableName listed :
-                        new Roles(graph.module()).nonJobTables(member).keySet()) {
+                        new Roles(orm.graph().module()).nonJobTables(member).keySet()) {
                     found.computeIfAbsent(listed.name(), key -> new ArrayList<>())
                             .add(member);
                 }
@@ -82,7 +79,7 @@ final class WritingCode {
     private Writes of(Member member) {
         return byMember.computeIfAbsent(
                 member,
-                key -> Budget.separately(() -> read(graph.body(member)))
+                key -> Budget.separately(() -> read(orm.graph().body(member)))
                         .orElseGet(() -> new Writes(member, List.of(), List.of(), List.of(), true, true)));
     }
 
@@ -119,7 +116,7 @@ final class WritingCode {
     /** Returns the writing statements of a call, or nothing if they are not known. */
     private Optional<List<MethodWrites.Found>> sentBy(TypedBody body, Expression.Call call) {
         List<Member> targets = body.targets(call);
-        Callee sender = graph.module().methods().callee(targets.isEmpty() ? body.member() : targets.get(0));
+        Callee sender = orm.graph().module().methods().callee(targets.isEmpty() ? body.member() : targets.get(0));
         if (writes.uses(sender)
                 .anyMatch(
                         use -> use.isRun() && Expansion.of(use.text()).stream().anyMatch(Alternative::isUnknown))) {

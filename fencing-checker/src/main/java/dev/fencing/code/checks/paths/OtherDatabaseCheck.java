@@ -5,7 +5,6 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Start;
@@ -85,7 +84,6 @@ public final class OtherDatabaseCheck {
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final ProgramIndex module;
-    private final Contexts contexts;
     private final Paths paths;
     private @Nullable List<Found> found;
 
@@ -93,7 +91,6 @@ public final class OtherDatabaseCheck {
         this.orm = orm;
         this.graph = orm.graph();
         this.module = graph.module();
-        this.contexts = orm.scopes();
         this.paths = paths;
     }
 
@@ -179,7 +176,7 @@ public final class OtherDatabaseCheck {
                 .filter(file -> file.path().equals(cause.file()))
                 .flatMap(file -> Known.in(file).stream())
                 .map(Member::initializers)
-                .anyMatch(contexts::isChecked);
+                .anyMatch(orm.scopes()::isChecked);
     }
 
     /** The annotation of the job itself takes effect before the lease is taken. */

@@ -49,7 +49,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,7 +84,6 @@ public final class PathCheck {
     private final CheckedWrites checked;
     private final OrmRules rules;
     private final PathMessages messages;
-    private final Function<Language, PathFixes> fixes;
     private final OrmAnalysis orm;
     private final PathEvidence descriptions;
     private final boolean checksEveryFile;
@@ -106,7 +104,6 @@ public final class PathCheck {
         this.descriptions = new PathEvidence(orm, paths);
         this.rules = new OrmRules(orm);
         this.messages = new PathMessages(graph);
-        this.fixes = language -> new PathFixes(graph, contexts, paths, checked.isOnlyFence(), language);
     }
 
     /** Adds the findings and writes of a file, and returns its entry points. */
@@ -372,7 +369,8 @@ public final class PathCheck {
                         route -> route.start() == Start.ESCAPED ? route.first().key() : need(route),
                         LinkedHashMap::new,
                         Collectors.toList()));
-        PathFixes own = fixes.apply(PathMessages.language(routes.get(0).step().member()));
+        Language language = PathMessages.language(routes.get(0).step().member());
+        PathFixes own = new PathFixes(graph, contexts, paths, checked.isOnlyFence(), language);
         return byNeed.values().stream()
                 .limit(LeaseFixes.LISTED)
                 .map(group -> own.fix(group, chain(group.get(0))))
