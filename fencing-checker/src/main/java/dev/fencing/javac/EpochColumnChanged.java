@@ -1,6 +1,5 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
@@ -9,7 +8,5 @@ import dev.fencing.rule.Rule;
 /** The rule {@link Rule#EpochColumnChanged}. */
 @BugPattern(
         summary = "An epoch column, or a fenced table, is dropped, renamed, narrowed or made nullable",
-        severity = ERROR,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/EpochColumnChanged.md")
+        severity = ERROR)
 public final class EpochColumnChanged extends FencingCheck {}

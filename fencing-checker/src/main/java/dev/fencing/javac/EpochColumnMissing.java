@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#EpochColumnMissing}. */
-@BugPattern(
-        summary = "The migrations never add the epoch column to a fenced table or claim table",
-        severity = ERROR,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/EpochColumnMissing.md")
+@BugPattern(summary = "The migrations never add the epoch column to a fenced table or claim table", severity = ERROR)
 public final class EpochColumnMissing extends FencingCheck {}

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#EpochCounterReset}. */
-@BugPattern(
-        summary = "The shared counter that epochs come from is restarted, set back or dropped",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/EpochCounterReset.md")
+@BugPattern(summary = "The shared counter that epochs come from is restarted, set back or dropped", severity = WARNING)
 public final class EpochCounterReset extends FencingCheck {}

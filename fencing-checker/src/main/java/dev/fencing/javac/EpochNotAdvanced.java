@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#EpochNotAdvanced}. */
-@BugPattern(
-        summary = "A write does not store the claim's epoch",
-        severity = ERROR,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/EpochNotAdvanced.md")
+@BugPattern(summary = "A write does not store the claim's epoch", severity = ERROR)
 public final class EpochNotAdvanced extends FencingCheck {}

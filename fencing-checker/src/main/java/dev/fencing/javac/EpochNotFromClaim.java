@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#EpochNotFromClaim}. */
-@BugPattern(
-        summary = "The epoch does not come from the claim",
-        severity = ERROR,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/EpochNotFromClaim.md")
+@BugPattern(summary = "The epoch does not come from the claim", severity = ERROR)
 public final class EpochNotFromClaim extends FencingCheck {}

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#EpochReset}. */
-@BugPattern(
-        summary = "Stored epochs and the claim counter are not reset together",
-        severity = ERROR,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/EpochReset.md")
+@BugPattern(summary = "Stored epochs and the claim counter are not reset together", severity = ERROR)
 public final class EpochReset extends FencingCheck {}

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#FencedOutSwallowed}. */
-@BugPattern(
-        summary = "The worker retries or continues after being fenced out",
-        severity = ERROR,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/FencedOutSwallowed.md")
+@BugPattern(summary = "The worker retries or continues after being fenced out", severity = ERROR)
 public final class FencedOutSwallowed extends FencingCheck {}

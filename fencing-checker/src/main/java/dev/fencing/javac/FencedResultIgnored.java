@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#FencedResultIgnored}. */
-@BugPattern(
-        summary = "The result of a fenced write or an acknowledgement is ignored",
-        severity = ERROR,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/FencedResultIgnored.md")
+@BugPattern(summary = "The result of a fenced write or an acknowledgement is ignored", severity = ERROR)
 public final class FencedResultIgnored extends FencingCheck {}

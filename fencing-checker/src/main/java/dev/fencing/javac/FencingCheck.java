@@ -37,6 +37,12 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         this.rule = rule;
     }
 
+    /** Error Prone prints this after each finding. The pages are in the plugin's jar, so it is a command. */
+    @Override
+    public String linkUrl() {
+        return Rule.EXPLAIN + "docs/rules/" + rule.id() + ".md";
+    }
+
     @Override
     public final Description matchCompilationUnit(CompilationUnitTree unit, VisitorState state) {
         if (isOff(state)) {

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#IneffectiveDeclaration}. */
-@BugPattern(
-        summary = "An annotation does not protect the table that its code uses",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/IneffectiveDeclaration.md")
+@BugPattern(summary = "An annotation does not protect the table that its code uses", severity = WARNING)
 public final class IneffectiveDeclaration extends FencingCheck {}

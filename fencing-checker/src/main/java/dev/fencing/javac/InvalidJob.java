@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#InvalidJob}. */
-@BugPattern(
-        summary = "A @FencedJob declaration stops the application at startup",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/InvalidJob.md")
+@BugPattern(summary = "A @FencedJob declaration stops the application at startup", severity = WARNING)
 public final class InvalidJob extends FencingCheck {}

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#JobInTransaction}. */
-@BugPattern(
-        summary = "A job starts inside another transaction, and therefore throws",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/JobInTransaction.md")
+@BugPattern(summary = "A job starts inside another transaction, and therefore throws", severity = WARNING)
 public final class JobInTransaction extends FencingCheck {}

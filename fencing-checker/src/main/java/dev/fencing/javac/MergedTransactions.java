@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#MergedTransactions}. */
-@BugPattern(
-        summary = "A @FencedJob method merges a loop of transactions into one",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/MergedTransactions.md")
+@BugPattern(summary = "A @FencedJob method merges a loop of transactions into one", severity = WARNING)
 public final class MergedTransactions extends FencingCheck {}

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#MutableFencedEntity}. */
-@BugPattern(
-        summary = "A JPA mapping is incompatible with its table's fence",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/MutableFencedEntity.md")
+@BugPattern(summary = "A JPA mapping is incompatible with its table's fence", severity = WARNING)
 public final class MutableFencedEntity extends FencingCheck {}

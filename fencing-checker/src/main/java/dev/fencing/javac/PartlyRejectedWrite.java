@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#PartlyRejectedWrite}. */
-@BugPattern(
-        summary = "The count of a write to a list of keys is compared only with zero",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/PartlyRejectedWrite.md")
+@BugPattern(summary = "The count of a write to a list of keys is compared only with zero", severity = WARNING)
 public final class PartlyRejectedWrite extends FencingCheck {}

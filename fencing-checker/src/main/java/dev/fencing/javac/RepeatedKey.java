@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#RepeatedKey}. */
-@BugPattern(
-        summary = "Two jobs of a claim table can have the same key",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/RepeatedKey.md")
+@BugPattern(summary = "Two jobs of a claim table can have the same key", severity = WARNING)
 public final class RepeatedKey extends FencingCheck {}

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#RevivedJob}. */
-@BugPattern(
-        summary = "An expired lease makes a finished job run again",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/RevivedJob.md")
+@BugPattern(summary = "An expired lease makes a finished job run again", severity = WARNING)
 public final class RevivedJob extends FencingCheck {}

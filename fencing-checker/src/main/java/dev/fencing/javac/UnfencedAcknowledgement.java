@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnfencedAcknowledgement}. */
-@BugPattern(
-        summary = "A write to a claimed job does not compare the claim's epoch",
-        severity = ERROR,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/UnfencedAcknowledgement.md")
+@BugPattern(summary = "A write to a claimed job does not compare the claim's epoch", severity = ERROR)
 public final class UnfencedAcknowledgement extends FencingCheck {}

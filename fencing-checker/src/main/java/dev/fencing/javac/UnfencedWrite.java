@@ -1,6 +1,5 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
@@ -9,7 +8,5 @@ import dev.fencing.rule.Rule;
 /** The rule {@link Rule#UnfencedWrite}. */
 @BugPattern(
         summary = "A fenced table is written outside a permitted method, or by a statement that cannot be fenced",
-        severity = ERROR,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/UnfencedWrite.md")
+        severity = ERROR)
 public final class UnfencedWrite extends FencingCheck {}

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnknownEntryPoint}. */
-@BugPattern(
-        summary = "A fenced table is written from an entry point that may be a job",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/UnknownEntryPoint.md")
+@BugPattern(summary = "A fenced table is written from an entry point that may be a job", severity = WARNING)
 public final class UnknownEntryPoint extends FencingCheck {}

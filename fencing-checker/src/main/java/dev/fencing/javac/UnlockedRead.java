@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnlockedRead}. */
-@BugPattern(
-        summary = "A fenced write stores a value from a read that did not lock the row",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/UnlockedRead.md")
+@BugPattern(summary = "A fenced write stores a value from a read that did not lock the row", severity = WARNING)
 public final class UnlockedRead extends FencingCheck {}

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnproxiedJob}. */
-@BugPattern(
-        summary = "A @FencedJob method runs without its proxy, and therefore without its lease",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/UnproxiedJob.md")
+@BugPattern(summary = "A @FencedJob method runs without its proxy, and therefore without its lease", severity = WARNING)
 public final class UnproxiedJob extends FencingCheck {}

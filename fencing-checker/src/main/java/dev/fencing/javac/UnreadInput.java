@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnreadInput}. */
-@BugPattern(
-        summary = "A file, or a part of one, may write and was not analysed",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/UnreadInput.md")
+@BugPattern(summary = "A file, or a part of one, may write and was not analysed", severity = WARNING)
 public final class UnreadInput extends FencingCheck {}

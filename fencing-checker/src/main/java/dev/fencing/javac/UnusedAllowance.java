@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnusedAllowance}. */
-@BugPattern(
-        summary = "An allowance suppresses no finding",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/UnusedAllowance.md")
+@BugPattern(summary = "An allowance suppresses no finding", severity = WARNING)
 public final class UnusedAllowance extends FencingCheck {}

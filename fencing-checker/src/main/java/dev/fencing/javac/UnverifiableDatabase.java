@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnverifiableDatabase}. */
-@BugPattern(
-        summary = "A job may write a fenced table in another database than that of its lease",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/UnverifiableDatabase.md")
+@BugPattern(summary = "A job may write a fenced table in another database than that of its lease", severity = WARNING)
 public final class UnverifiableDatabase extends FencingCheck {}

@@ -1,15 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnverifiableEpoch}. */
-@BugPattern(
-        summary = "The origin of a bound epoch cannot be determined",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/UnverifiableEpoch.md")
+@BugPattern(summary = "The origin of a bound epoch cannot be determined", severity = WARNING)
 public final class UnverifiableEpoch extends FencingCheck {}

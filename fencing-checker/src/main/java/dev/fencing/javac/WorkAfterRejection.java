@@ -1,6 +1,5 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
 import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
 
 import com.google.errorprone.BugPattern;
@@ -9,7 +8,5 @@ import dev.fencing.rule.Rule;
 /** The rule {@link Rule#WorkAfterRejection}. */
 @BugPattern(
         summary = "The worker notices that a write was rejected, and repeats it or goes on to other writes",
-        severity = WARNING,
-        linkType = CUSTOM,
-        link = Rule.EXPLAIN + "docs/rules/WorkAfterRejection.md")
+        severity = WARNING)
 public final class WorkAfterRejection extends FencingCheck {}
