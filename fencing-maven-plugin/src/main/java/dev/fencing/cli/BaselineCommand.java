@@ -2,9 +2,7 @@ package dev.fencing.cli;
 
 import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.driver.ModuleConfig;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,7 +10,7 @@ import picocli.CommandLine.Option;
 
 /** Writes or prunes the baseline. */
 @Command(name = "baseline", description = "Accepts the current findings, so that check fails only on new ones.")
-final class BaselineCommand implements Callable<Integer> {
+final class BaselineCommand extends Subcommand {
 
     @Mixin
     InputOptions input = new InputOptions();
@@ -20,19 +18,11 @@ final class BaselineCommand implements Callable<Integer> {
     @Option(names = "--prune", description = "Removes fixed findings from the baseline without accepting new ones.")
     boolean prune;
 
-    private final Path folder;
-    private final Terminal terminal;
-
-    BaselineCommand(Path folder, Terminal terminal) {
-        this.folder = folder;
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() {
-        List<ModuleConfig> modules = List.of(ModuleConfig.alone(input.config(folder)));
-        Consumer<String> progress = terminal.err()::println;
-        terminal.out().println(prune ? BaselineRun.prune(modules, progress) : BaselineRun.write(modules, progress));
+        List<ModuleConfig> modules = List.of(ModuleConfig.alone(input.config(folder())));
+        Consumer<String> progress = terminal().err()::println;
+        terminal().out().println(prune ? BaselineRun.prune(modules, progress) : BaselineRun.write(modules, progress));
         return Main.CLEAN;
     }
 }

@@ -3,14 +3,12 @@ package dev.fencing.cli;
 import dev.fencing.driver.CheckRun;
 import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
-import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Prints the findings, writes the requested reports, and fails at the threshold. */
 @Command(name = "check", description = "Checks files and folders for unfenced writes.")
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand extends Subcommand {
 
     @Mixin
     InputOptions input = new InputOptions();
@@ -18,22 +16,15 @@ final class CheckCommand implements Callable<Integer> {
     @Mixin
     ReportOptions reports = new ReportOptions();
 
-    private final Path folder;
-    private final Terminal terminal;
-
-    CheckCommand(Path folder, Terminal terminal) {
-        this.folder = folder;
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() {
-        FailOn threshold = reports.validate(folder);
-        Report report = CheckRun.of(input.config(folder), terminal.err()::println);
-        reports.publish(report, folder, terminal);
+        FailOn threshold = reports.validate(folder());
+        Report report = CheckRun.of(input.config(folder()), terminal().err()::println);
+        reports.publish(report, folder(), terminal());
         if (report.findings().stream()
                 .anyMatch(each -> each.place().path().matches("(.*/)?src/test/(java|kotlin)/.*"))) {
-            terminal.err()
+            terminal()
+                    .err()
                     .println(
                             "Some findings are in tests. To leave those out, name only the other folders, such as src/main."
                                     + " With --exclude '**/src/test/**', tests still count as callers.");
@@ -43,7 +34,8 @@ final class CheckCommand implements Callable<Integer> {
         }
         return report.coverage().analysedAny()
                 ? Main.CLEAN
-                : terminal.fail(
-                        "Nothing was checked, because every file is excluded or unreadable: correct the paths or --exclude.");
+                : terminal()
+                        .fail(
+                                "Nothing was checked, because every file is excluded or unreadable: correct the paths or --exclude.");
     }
 }

@@ -6,14 +6,13 @@ import dev.fencing.report.HelpPage;
 import dev.fencing.rule.Rule;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Prints a page of the bundled documentation. */
 @Command(name = "explain", description = "Prints the documentation of a rule or topic, or lists them all.")
-final class ExplainCommand implements Callable<Integer> {
+final class ExplainCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "PAGE",
@@ -21,15 +20,9 @@ final class ExplainCommand implements Callable<Integer> {
             description = "A rule such as UnfencedWrite, or a topic such as cli.")
     Optional<String> page = Optional.empty();
 
-    private final Terminal terminal;
-
-    ExplainCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() {
-        terminal.out().println(text(page));
+        terminal().out().println(text(page));
         return Main.CLEAN;
     }
 

@@ -35,7 +35,13 @@ public final class Main implements Callable<Integer> {
      */
     static final int FINDINGS_OF_CHILD = 10;
 
-    private Main() {}
+    final Path folder;
+    final Terminal terminal;
+
+    private Main(Path folder, Terminal terminal) {
+        this.folder = folder;
+        this.terminal = terminal;
+    }
 
     /** Runs a command and exits with 0 if it is clean, 1 if there are findings, and 2 if it could not be completed. */
     public static void main(String[] arguments) {
@@ -61,8 +67,8 @@ public final class Main implements Callable<Integer> {
     /** Runs a command with {@code folder} as the working directory, and returns the exit code. */
     static int run(Path folder, Terminal terminal, String... arguments) {
         try {
-            CommandLine command = new CommandLine(new Main());
-            subcommands(folder, terminal, arguments).forEach(command::addSubcommand);
+            CommandLine command = new CommandLine(new Main(folder, terminal));
+            subcommands(arguments).forEach(command::addSubcommand);
             command.setOut(terminal.out())
                     .setErr(terminal.err())
                     .setParameterExceptionHandler((wrong, ignored) -> terminal.fail(usageError(wrong)))
@@ -79,16 +85,16 @@ public final class Main implements Callable<Integer> {
     }
 
     /** Returns the command that the first argument names, or else all. Reading their options delays the start. */
-    private static List<Object> subcommands(Path folder, Terminal terminal, String[] arguments) {
+    private static List<Object> subcommands(String[] arguments) {
         List<Object> all = List.of(
-                new SurveyCommand(folder, terminal),
-                new CheckCommand(folder, terminal),
-                new BaselineCommand(folder, terminal),
-                new MigrationCommand(folder, terminal),
-                new VerifyDatabaseCommand(folder, terminal),
-                new OperatorCommand.Jobs(folder, terminal),
-                new OperatorCommand.ResetEpochs(folder, terminal),
-                new ExplainCommand(terminal));
+                new SurveyCommand(),
+                new CheckCommand(),
+                new BaselineCommand(),
+                new MigrationCommand(),
+                new VerifyDatabaseCommand(),
+                new OperatorCommand.Jobs(),
+                new OperatorCommand.ResetEpochs(),
+                new ExplainCommand());
         List<Object> named = all.stream()
                 .filter(each -> arguments.length > 0
                         && Objects.requireNonNull(each.getClass().getAnnotation(Command.class))

@@ -5,11 +5,9 @@ import dev.fencing.guard.run.BuildModule;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.migration.run.MigrationRun;
-import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /** Writes the next migration, and prints what remains to be done. */
 @Command(name = "migration", description = "Writes the lease table and the guards as the next migration.")
-final class MigrationCommand implements Callable<Integer> {
+final class MigrationCommand extends Subcommand {
 
     @Mixin
     InputOptions input = new InputOptions();
@@ -57,26 +55,18 @@ final class MigrationCommand implements Callable<Integer> {
             description = "The jars of the tests. If H2 is among them, it gets a migration too.")
     String testClassPath = "";
 
-    private final Path folder;
-    private final Terminal terminal;
-
-    MigrationCommand(Path folder, Terminal terminal) {
-        this.folder = folder;
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() {
         MigrationOptions options =
                 MigrationOptions.of(guardMode, guardTables, existingTables).removing(removeGuards, List.of());
-        CheckConfig config = input.withUsualResources(folder).config(folder);
+        CheckConfig config = input.withUsualResources(folder()).config(folder());
         Dependencies dependencies = Dependencies.ofJars(
-                input.libraries(folder), InputOptions.entries(folder, "--test-class-path", testClassPath));
+                input.libraries(folder()), InputOptions.entries(folder(), "--test-class-path", testClassPath));
         MigrationRun.of(
                         List.of(new BuildModule(config, () -> dependencies)),
                         options,
                         LocalDateTime.now(ZoneOffset.UTC))
-                .print(terminal.out()::println);
+                .print(terminal().out()::println);
         return Main.CLEAN;
     }
 }

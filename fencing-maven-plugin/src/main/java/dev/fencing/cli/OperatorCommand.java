@@ -7,16 +7,14 @@ import dev.fencing.database.run.LiveDatabase;
 import dev.fencing.driver.ModuleConfig;
 import java.io.IOException;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A command that acts on the jobs of a live database, with a JDBC driver from {@code --class-path}. */
-abstract class OperatorCommand implements Callable<Integer> {
+abstract class OperatorCommand extends Subcommand {
 
     @Mixin
     DatabaseOptions database = new DatabaseOptions();
@@ -36,24 +34,16 @@ abstract class OperatorCommand implements Callable<Integer> {
     @Mixin
     InputOptions input = new InputOptions();
 
-    private final Path folder;
-    private final Terminal terminal;
-
-    OperatorCommand(Path folder, Terminal terminal) {
-        this.folder = folder;
-        this.terminal = terminal;
-    }
-
     abstract JobsRun.Result run(List<ModuleConfig> modules, LiveDatabase live, LeaseSettings settings);
 
     @Override
     public Integer call() throws IOException {
         ModuleConfig module =
-                ModuleConfig.alone(input.withUsualResources(folder).configOfAnyPaths(folder));
-        try (URLClassLoader drivers = DatabaseOptions.drivers(input.libraries(folder))) {
+                ModuleConfig.alone(input.withUsualResources(folder()).configOfAnyPaths(folder()));
+        try (URLClassLoader drivers = DatabaseOptions.drivers(input.libraries(folder()))) {
             JobsRun.Result result =
                     run(List.of(module), database.using(drivers), new LeaseSettings(leaseTable, sharedCounter));
-            result.lines().forEach(terminal.out()::println);
+            result.lines().forEach(terminal().out()::println);
             return result.isDone() ? Main.CLEAN : Main.FINDINGS;
         }
     }
@@ -79,10 +69,6 @@ abstract class OperatorCommand implements Callable<Integer> {
         @Option(names = "--after", paramLabel = "NAME", description = "The name after which the list goes on.")
         Optional<String> after = Optional.empty();
 
-        Jobs(Path folder, Terminal terminal) {
-            super(folder, terminal);
-        }
-
         @Override
         JobsRun.Result run(List<ModuleConfig> modules, LiveDatabase live, LeaseSettings settings) {
             return new JobsRun(action, job, reason, until, stop, after).on(modules, live, settings);
@@ -97,10 +83,6 @@ abstract class OperatorCommand implements Callable<Integer> {
 
         @Option(names = "--gap", paramLabel = "NUMBER", description = "How far to move them (default: a billion).")
         Optional<String> gap = Optional.empty();
-
-        ResetEpochs(Path folder, Terminal terminal) {
-            super(folder, terminal);
-        }
 
         @Override
         JobsRun.Result run(List<ModuleConfig> modules, LiveDatabase live, LeaseSettings settings) {

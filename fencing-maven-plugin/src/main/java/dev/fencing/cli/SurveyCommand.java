@@ -11,7 +11,6 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,25 +18,17 @@ import picocli.CommandLine.Option;
 
 /** Shows which jobs write which tables. No finding makes it fail. */
 @Command(name = "survey", description = "Shows the jobs, the tables that they write, and which need a fence.")
-final class SurveyCommand implements Callable<Integer> {
+final class SurveyCommand extends Subcommand {
     @Mixin
     InputOptions input = new InputOptions();
 
     @Option(names = "--html", paramLabel = "FILE", description = "The report (default: fencing-survey.html).")
     String html = "fencing-survey.html";
 
-    private final Path folder;
-    private final Terminal terminal;
-
-    SurveyCommand(Path folder, Terminal terminal) {
-        this.folder = folder;
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() throws IOException {
         if (input.paths.isEmpty()) {
-            input.paths = mainFolders(folder);
+            input.paths = mainFolders(folder());
         } else {
             List<String> read = new ArrayList<>();
             for (String name : input.paths) {
@@ -46,16 +37,16 @@ final class SurveyCommand implements Callable<Integer> {
             input.paths = read;
         }
         SurveyRun.publish(
-                List.of(ModuleConfig.alone(input.config(folder))),
-                String.valueOf(folder.getFileName()),
-                Locations.resolved("--html file", html, folder),
-                terminal.out()::println);
+                List.of(ModuleConfig.alone(input.config(folder()))),
+                String.valueOf(folder().getFileName()),
+                Locations.resolved("--html file", html, folder()),
+                terminal().out()::println);
         return Main.CLEAN;
     }
 
     /** Replaces a project's folder with its parts, because a test's helper would be taken for a claim or a writer. */
     private List<String> withoutTests(String name) throws IOException {
-        Path path = Locations.resolved("path", name, folder);
+        Path path = Locations.resolved("path", name, folder());
         if (name.isBlank() || !Files.isDirectory(path) || !hasTests(path)) {
             return List.of(name);
         }

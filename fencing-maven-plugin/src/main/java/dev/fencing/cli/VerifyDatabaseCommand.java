@@ -7,9 +7,7 @@ import dev.fencing.driver.ModuleConfig;
 import dev.fencing.report.Report;
 import java.io.IOException;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -17,7 +15,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "verify-database",
         description = "Checks a live database, and shows the mode and the records of its guards.")
-final class VerifyDatabaseCommand implements Callable<Integer> {
+final class VerifyDatabaseCommand extends Subcommand {
 
     @Mixin
     DatabaseOptions database = new DatabaseOptions();
@@ -28,24 +26,16 @@ final class VerifyDatabaseCommand implements Callable<Integer> {
     @Mixin
     ReportOptions reports = new ReportOptions();
 
-    private final Path folder;
-    private final Terminal terminal;
-
-    VerifyDatabaseCommand(Path folder, Terminal terminal) {
-        this.folder = folder;
-        this.terminal = terminal;
-    }
-
     @Override
     public Integer call() throws IOException {
-        FailOn threshold = reports.validate(folder);
+        FailOn threshold = reports.validate(folder());
         // The tables may all come from --tables or --class-path, so no path is needed.
-        CheckConfig config = input.withUsualResources(folder).configOfAnyPaths(folder);
+        CheckConfig config = input.withUsualResources(folder()).configOfAnyPaths(folder());
         Report report;
-        try (URLClassLoader drivers = DatabaseOptions.drivers(input.libraries(folder))) {
+        try (URLClassLoader drivers = DatabaseOptions.drivers(input.libraries(folder()))) {
             report = DatabaseRun.of(List.of(ModuleConfig.alone(config)), database.using(drivers));
         }
-        reports.publish(report, folder, terminal);
+        reports.publish(report, folder(), terminal());
         return threshold.fails(report) ? Main.FINDINGS : Main.CLEAN;
     }
 }
