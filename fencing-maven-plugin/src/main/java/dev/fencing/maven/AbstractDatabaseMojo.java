@@ -23,7 +23,6 @@ import org.apache.maven.plugin.PluginManagerException;
 import org.apache.maven.plugin.PluginNotFoundException;
 import org.apache.maven.plugin.PluginResolutionException;
 import org.apache.maven.plugins.annotations.Parameter;
-import org.apache.maven.project.ProjectDependenciesResolver;
 import org.apache.maven.settings.Server;
 import org.apache.maven.settings.Settings;
 import org.apache.maven.settings.building.SettingsProblem;
@@ -63,9 +62,6 @@ abstract class AbstractDatabaseMojo extends AbstractFencingMojo {
     @Inject
     private SettingsDecrypter decrypter;
 
-    @Inject
-    private ProjectDependenciesResolver libraries;
-
     /** Groups the goals that have a URL by their database and user. There is at least one group. */
     static Map<List<String>, List<AbstractFencingMojo>> byDatabase(List<AbstractFencingMojo> goals) {
         Map<List<String>, List<AbstractFencingMojo>> byDatabase = new LinkedHashMap<>();
@@ -103,8 +99,7 @@ abstract class AbstractDatabaseMojo extends AbstractFencingMojo {
      */
     final ClassLoader drivers(List<AbstractFencingMojo> modules) {
         Set<Path> jars = new LinkedHashSet<>();
-        modules.forEach(
-                module -> jars.addAll(new DeclaringPlaces(module.project(), session(), libraries, reactor()).jars()));
+        modules.forEach(module -> jars.addAll(places(module.project()).jars()));
         List<URL> urls = new ArrayList<>();
         for (Path jar : jars) {
             try {

@@ -306,9 +306,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         UsedModules used = UsedModules.of(project, reactor.modules());
         Properties commandLine = session.getUserProperties();
         String group = tableGroup == null ? new ModulePom(project).tableGroup(commandLine) : tableGroup;
-        TableIndexes libraries = role != Role.SKIPPED
-                ? new DeclaringPlaces(project, session, resolver, reactor).beside(used, complete)
-                : TableIndexes.none();
+        TableIndexes libraries = role != Role.SKIPPED ? places(project).beside(used, complete) : TableIndexes.none();
         // A goal named on the command line runs in every module, whatever their POMs say.
         boolean everywhere = goals().isFromCommandLine();
         CheckConfig config = new CheckConfig(
@@ -348,7 +346,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 used.onlyInTests(),
                 role,
                 lacksModules,
-                !lacksModules && new DeclaringPlaces(project, session, resolver, reactor).lacksRuntime());
+                !lacksModules && places(project).lacksRuntime());
     }
 
     /** Only a module that is checked fails for a wrong severity. */
@@ -374,9 +372,11 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     private Dependencies dependencies() {
-        Reactor reactor = reactor();
-        DeclaringPlaces places = new DeclaringPlaces(project, session, resolver, reactor);
-        return ModuleDependencies.of(project, reactor.modules(), places::libraries);
+        return ModuleDependencies.of(project, reactor().modules(), places(project)::libraries);
+    }
+
+    final DeclaringPlaces places(MavenProject module) {
+        return new DeclaringPlaces(module, session, resolver, reactor());
     }
 
     /** Prints a written report that is not merged with others, and fails if a finding reaches the threshold. */

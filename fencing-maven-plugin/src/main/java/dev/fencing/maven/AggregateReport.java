@@ -23,36 +23,16 @@ import org.apache.maven.project.MavenProject;
  * The report of a whole multi-module build, which replaces the root module's own. It is rewritten after every module,
  * because any module may be the last one to run. Results come only from this session, never from files.
  */
-final class AggregateReport {
+record AggregateReport(
+        MavenSession session,
+        MavenProject root,
+        List<MavenProject> modules,
+        String version,
+        Log log,
+        Analysis analysis) {
 
     private static final String STOPPED =
             "The build stopped early. Run mvn fencing:check to check all modules without compiling.";
-
-    private final MavenSession session;
-    private final MavenProject root;
-    private final List<MavenProject> modules;
-    private final String version;
-    private final Log log;
-    private final Analysis analysis;
-
-    /** A {@link ModuleReport} by module and execution id. Modules can load that class separately. Also the lock. */
-    private final Map<String, Map<String, Object>> results;
-
-    AggregateReport(
-            MavenSession session,
-            MavenProject root,
-            List<MavenProject> modules,
-            String version,
-            Log log,
-            Analysis analysis) {
-        this.session = session;
-        this.root = root;
-        this.modules = modules;
-        this.version = version;
-        this.log = log;
-        this.analysis = analysis;
-        this.results = SessionState.of(session, "results " + version, HashMap::new);
-    }
 
     /** Returns the project in which Maven was started, if it has modules. {@code -pl} need not select it. */
     static Optional<MavenProject> root(MavenSession session) {
@@ -78,23 +58,28 @@ final class AggregateReport {
         Path to = ProjectLayout.of(root, session).root();
         ModuleReport result =
                 analysis.run(new Request.Summarise(own.key(), own.module(), module.getArtifactId(), from, to));
-        synchronized (results) {
+        synchronized (results()) {
             analysis.run(own);
             put(module, execution, result);
         }
     }
 
     void addFailure(MavenProject module, String execution, String reason) {
-        synchronized (results) {
+        synchronized (results()) {
             put(module, execution, ModuleReport.missing(module.getArtifactId(), ModuleReport.State.FAILED, reason));
         }
     }
 
+    /** A {@link ModuleReport} by module and execution id. Modules can load that class separately. Also the lock. */
+    private Map<String, Map<String, Object>> results() {
+        return SessionState.of(session, "results " + version, HashMap::new);
+    }
+
     private void put(MavenProject module, String execution, ModuleReport result) {
-        if (results.isEmpty()) {
+        if (results().isEmpty()) {
             SessionState.atEnd(session, this::finish);
         }
-        results.computeIfAbsent(Reactor.name(module), name -> new TreeMap<>()).put(execution, result);
+        results().computeIfAbsent(Reactor.name(module), name -> new TreeMap<>()).put(execution, result);
         write(merged());
     }
 
@@ -110,7 +95,7 @@ final class AggregateReport {
     }
 
     private void finish() {
-        synchronized (results) {
+        synchronized (results()) {
             try {
                 BuildReport report = merged();
 
@@ -130,7 +115,7 @@ final class AggregateReport {
     private BuildReport merged() {
         List<ModuleReport> reports = new ArrayList<>();
         for (MavenProject module : modules) {
-            Map<String, Object> executions = results.get(Reactor.name(module));
+            Map<String, Object> executions = results().get(Reactor.name(module));
             boolean configured = module.getPlugin(ModulePom.PLUGIN) != null;
             if (executions != null) {
                 executions.values().forEach(result -> reports.add(ModuleReport.from(result)));

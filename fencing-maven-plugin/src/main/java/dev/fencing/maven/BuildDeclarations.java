@@ -18,36 +18,16 @@ import org.apache.maven.project.MavenProject;
  * Collects the tables that the POMs of the build declare for one module, and makes sure that its annotations can be
  * read and agree. Only sources and POMs are read, so the result does not depend on which modules have been built.
  */
-final class BuildDeclarations {
+record BuildDeclarations(
+        Reactor reactor,
+        Analysis analysis,
+        MavenProject project,
+        String group,
+        Properties commandLine,
+        Consumer<String> warnings) {
 
     private static final String SEPARATE =
             " If the modules use different databases, give them different values of fencing.tableGroup.";
-
-    private final Reactor reactor;
-    private final Analysis analysis;
-    private final MavenProject project;
-    private final Properties commandLine;
-    private final Consumer<String> warnings;
-    private final List<MavenProject> visible;
-
-    BuildDeclarations(
-            Reactor reactor,
-            Analysis analysis,
-            MavenProject project,
-            String group,
-            Properties commandLine,
-            Consumer<String> warnings) {
-        this.reactor = reactor;
-        this.analysis = analysis;
-        this.project = project;
-        this.commandLine = commandLine;
-        this.warnings = warnings;
-        UsedModules used = UsedModules.of(project, reactor.modules());
-        this.visible = reactor.modules().stream()
-                .filter(each -> used.areRead(each)
-                        || new ModulePom(each).tableGroup(commandLine).equals(group))
-                .toList();
-    }
 
     /**
      * Adds the build's declarations to those of the class path.
@@ -58,6 +38,7 @@ final class BuildDeclarations {
         if (project.getFile() == null) {
             return classPath;
         }
+        List<MavenProject> visible = visible();
         Declarations annotated = Declarations.none();
         List<Path> indexes = new ArrayList<>(classPath.built());
         for (MavenProject module : visible) {
@@ -70,7 +51,19 @@ final class BuildDeclarations {
             indexes.addAll(new ModulePom(module).checkedInFolders());
         }
         return new TableIndexes(
-                indexes, classPath.others(), configured(own, annotated), classPath.unresolved(), classPath.drivers());
+                indexes,
+                classPath.others(),
+                configured(own, annotated, visible),
+                classPath.unresolved(),
+                classPath.drivers());
+    }
+
+    private List<MavenProject> visible() {
+        UsedModules used = UsedModules.of(project, reactor.modules());
+        return reactor.modules().stream()
+                .filter(each -> used.areRead(each)
+                        || new ModulePom(each).tableGroup(commandLine).equals(group))
+                .toList();
     }
 
     private Declarations annotated(MavenProject module) {
@@ -88,7 +81,7 @@ final class BuildDeclarations {
     }
 
     /** A module's own options win, because modules and executions may configure one table name differently. */
-    private Declarations configured(ModulePom.Tables own, Declarations annotated) {
+    private Declarations configured(ModulePom.Tables own, Declarations annotated, List<MavenProject> visible) {
         ModulePom pom = new ModulePom(project);
         Declarations compiler = merged(Declarations.none(), project, pom.compilerTables(), annotated);
         Declarations settled = annotated.and(compiler.without(annotated));

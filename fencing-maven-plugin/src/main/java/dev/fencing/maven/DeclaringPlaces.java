@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.project.DefaultDependencyResolutionRequest;
@@ -26,21 +25,8 @@ import org.eclipse.aether.graph.Dependency;
 import org.eclipse.aether.graph.DependencyFilter;
 
 /** Finds the table indexes that apply to a module: those of its libraries, and those that this run has compiled. */
-final class DeclaringPlaces {
-
-    private final MavenProject project;
-    private final MavenSession session;
-    private final ProjectDependenciesResolver resolver;
-    private final Reactor reactor;
-    private final Set<String> modules;
-
-    DeclaringPlaces(MavenProject project, MavenSession session, ProjectDependenciesResolver resolver, Reactor reactor) {
-        this.project = project;
-        this.session = session;
-        this.resolver = resolver;
-        this.reactor = reactor;
-        this.modules = reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet());
-    }
+record DeclaringPlaces(
+        MavenProject project, MavenSession session, ProjectDependenciesResolver resolver, Reactor reactor) {
 
     /**
      * @param used the modules whose sources are read with the project's own
@@ -50,6 +36,7 @@ final class DeclaringPlaces {
         if (project.getFile() == null) {
             return TableIndexes.none();
         }
+        Set<String> modules = reactor.names();
         Set<Path> built = new LinkedHashSet<>();
         Set<Path> libraries = new LinkedHashSet<>();
         Set<String> unresolved = new LinkedHashSet<>();
@@ -147,7 +134,7 @@ final class DeclaringPlaces {
     /** Modules of this build need no jar, because their sources are read. */
     private DependencyResolutionResult dependencies(MavenProject module) {
         DependencyResolutionResult result = resolve(module);
-        unknown(result.getUnresolvedDependencies(), modules).ifPresent(sentence -> {
+        unknown(result.getUnresolvedDependencies(), reactor.names()).ifPresent(sentence -> {
             throw new ConfigurationException(sentence);
         });
         return result;
@@ -155,6 +142,7 @@ final class DeclaringPlaces {
 
     /** Asks for no jar of this build. It may not be built yet, and Maven would look for it in remote repositories. */
     private DependencyResolutionResult resolve(MavenProject module) {
+        Set<String> modules = reactor.names();
         DependencyFilter libraries = (node, parents) -> node.getArtifact() == null
                 || !modules.contains(node.getArtifact().getGroupId() + ":"
                         + node.getArtifact().getArtifactId());

@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.project.DefaultProjectBuildingRequest;
 import org.apache.maven.project.MavenProject;
@@ -85,6 +87,10 @@ final class Reactor {
     /** The modules, sorted by name rather than by build order. */
     List<MavenProject> modules() {
         return modules;
+    }
+
+    Set<String> names() {
+        return modules.stream().map(Reactor::name).collect(Collectors.toSet());
     }
 
     /** What the annotations in a module's sources declare. */

@@ -8,15 +8,9 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /** Writes indented JSON with Jackson's streaming writer. Its object mapper would take about a second to start. */
-final class JsonWriter {
+record JsonWriter(JsonGenerator out) {
 
     private static final JsonFactory FACTORY = new JsonFactory();
-
-    private final JsonGenerator out;
-
-    private JsonWriter(JsonGenerator out) {
-        this.out = out;
-    }
 
     /** Returns the text of an object, whose members the argument writes. */
     static String document(Consumer<JsonWriter> members) {
