@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -106,18 +107,11 @@ record BuiltConditions(CallGraph graph) {
             Entity entity,
             String attribute,
             List<Expression> values) {
+        Supplier<StoredValue> value = StoredValue.lazily(() ->
+                JavaValues.join(values.stream().map(each -> new JavaValues(graph).of(body.member(), each))));
         return new SourceNames(graph.module())
                 .column(entity, attribute)
-                .map(column -> new Step(
-                        entity,
-                        new ColumnTest(
-                                column,
-                                kind,
-                                StoredValue.lazily(() -> values.stream()
-                                        .map(each -> new JavaValues(graph).of(body.member(), each))
-                                        .reduce(StoredValue::or)
-                                        .orElse(StoredValue.UNKNOWN))),
-                        call.span()));
+                .map(column -> new Step(entity, new ColumnTest(column, kind, value), call.span()));
     }
 
     private static Optional<ColumnTest.Kind> kind(String step) {

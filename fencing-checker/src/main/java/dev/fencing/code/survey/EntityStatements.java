@@ -73,14 +73,8 @@ final class EntityStatements {
                         Map<String, Supplier<StoredValue>> stores =
                                 stores(entity, member, code, value -> values.of(member, value), DEPTH);
                         if (!stores.isEmpty()) {
-                            add(
-                                    runs,
-                                    new Run(
-                                            entity,
-                                            kind(body, entity, object),
-                                            block(body, each),
-                                            each.span(),
-                                            stores));
+                            SurveyedStatement.Kind kind = kind(body, entity, object);
+                            add(runs, new Run(entity, kind, block(body, each), each.span(), stores));
                         }
                     }));
         }
@@ -235,13 +229,10 @@ final class EntityStatements {
                         ? call.arguments()
                         : Stream.concat(call.receiver().stream(), call.arguments().stream())
                                 .toList();
-                if (call.name().equals("equals") || ordersTimes(call)) {
-                    addTests(
-                            entity,
-                            body,
-                            operands,
-                            ordersTimes(call) ? ColumnTest.Kind.ORDERED : ColumnTest.Kind.COMPARED,
-                            found);
+                if (ordersTimes(call)) {
+                    addTests(entity, body, operands, ColumnTest.Kind.ORDERED, found);
+                } else if (call.name().equals("equals")) {
+                    addTests(entity, body, operands, ColumnTest.Kind.COMPARED, found);
                 } else {
                     body.targetsWithBody(call).stream()
                             .filter(callee -> depth > 0

@@ -177,7 +177,7 @@ record JavaValues(CallGraph graph) {
                 }));
     }
 
-    private static StoredValue join(Stream<StoredValue> values) {
+    static StoredValue join(Stream<StoredValue> values) {
         return values.reduce(StoredValue::or).orElse(StoredValue.UNKNOWN);
     }
 }

@@ -124,12 +124,7 @@ final class JobList {
                         && callees(link).contains(link.callee()))
                 .map(Links.Link::callee)
                 .filter(callee -> !callee.isCompiled())
-                .forEach(callee -> add(new Job(
-                        callee,
-                        Form.METHOD,
-                        PathMessages.kind(Start.SCHEDULED),
-                        protection(callee, Protection.NONE),
-                        code -> true)));
+                .forEach(callee -> add(ofMethod(callee, PathMessages.kind(Start.SCHEDULED))));
         List<Run> runs = new ArrayList<>();
         while (!pending.isEmpty()) {
             runs.add(follow(pending.pop()));
@@ -156,7 +151,11 @@ final class JobList {
                                 || each.equals("FencedHandler"))
                         .findFirst()
                         .map(any -> "job"))
-                .map(kind -> new Job(member, Form.METHOD, kind, protection(member, Protection.NONE), code -> true));
+                .map(kind -> ofMethod(member, kind));
+    }
+
+    private Job ofMethod(Member member, String kind) {
+        return new Job(member, Form.METHOD, kind, protection(member, Protection.NONE), code -> true);
     }
 
     private Optional<Job> callbacks(Member member) {

@@ -66,15 +66,7 @@ public final class JobSurvey {
             boolean isTold,
             boolean flushes,
             EarlierReads.State reads,
-            boolean leavesThread) {
-        List<Member> calls() {
-            return chain.calls();
-        }
-
-        long classes() {
-            return chain.classes();
-        }
-    }
+            boolean leavesThread) {}
 
     /** Many steps share one chain of calls, so its classes are counted once. */
     private record Chain(List<Member> calls, long classes) {
@@ -151,10 +143,11 @@ public final class JobSurvey {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         Map<String, List<PathStep>> visited = new HashMap<>();
         List<Trail> writes = writes(run, visited, unclear);
-        long near =
-                Math.max(NEAR, writes.stream().mapToLong(Trail::classes).min().orElse(0) + 1);
+        long near = Math.max(
+                NEAR,
+                writes.stream().mapToLong(each -> each.chain().classes()).min().orElse(0) + 1);
         Map<String, List<Trail>> tables = writes.stream()
-                .filter(each -> each.classes() <= near)
+                .filter(each -> each.chain().classes() <= near)
                 .collect(Collectors.groupingBy(each -> each.step().table(), TreeMap::new, Collectors.toList()));
         List<String> effects = run.callers().keySet().stream()
                 .map(graph::body)
@@ -210,7 +203,7 @@ public final class JobSurvey {
         return new Written(
                 first.table(),
                 risky.isEmpty() ? Set.copyOf(forms.namesOf(first)) : risky,
-                names(byForm.firstEntry().getValue().calls()),
+                names(byForm.firstEntry().getValue().chain().calls()),
                 byForm.firstKey(),
                 names(writes.stream()
                         .filter(Trail::leavesThread)
@@ -229,7 +222,7 @@ public final class JobSurvey {
         Set<List<Object>> seen = new HashSet<>();
         // Paths begin at different depths, and a long one must not take the place of a short one.
         TreeMap<Long, Deque<Trail>> pending = new TreeMap<>();
-        Consumer<Trail> enqueue = trail -> pending.computeIfAbsent(trail.classes(), key -> new ArrayDeque<>())
+        Consumer<Trail> enqueue = trail -> pending.computeIfAbsent(trail.chain().classes(), key -> new ArrayDeque<>())
                 .add(trail);
         beginnings(run).forEach(enqueue);
         while (!pending.isEmpty()) {
@@ -273,7 +266,7 @@ public final class JobSurvey {
                 unclear.add(step.member());
             } else if (!run.jobs().contains(call.callee())
                     && seen.add(List.of(call, trail.isTold(), trail.flushes(), trail.reads(), trail.leavesThread()))) {
-                Chain calls = new Chain(Stream.concat(trail.calls().stream(), Stream.of(call.callee()))
+                Chain calls = new Chain(Stream.concat(trail.chain().calls().stream(), Stream.of(call.callee()))
                         .toList());
                 boolean flushes = stored.flushes(step.member(), call.callee(), trail.flushes());
                 boolean isProxied =

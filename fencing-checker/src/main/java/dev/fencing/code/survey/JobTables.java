@@ -194,11 +194,14 @@ final class JobTables {
         Span at = new Span(update.start(), update.start());
         return update.method()
                 .map(name -> byName.getOrDefault(name, List.of()).stream())
-                .orElseGet(() -> new MemberPositions(byFile.getOrDefault(update.path(), List.of()))
-                        .around(at)
-                        .limit(1))
+                .orElseGet(() ->
+                        new MemberPositions(membersIn(update.path())).around(at).limit(1))
                 .flatMap(member -> uses(member, at).stream())
                 .toList();
+    }
+
+    List<Member> membersIn(String path) {
+        return byFile.getOrDefault(path, List.of());
     }
 
     /** The SQL in a constant runs where the constant is used. */

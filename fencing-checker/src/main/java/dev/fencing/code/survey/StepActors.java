@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +28,6 @@ final class StepActors {
     private final CallOrder order;
     private final JobTables tables;
     private final DeclaredSteps declared;
-    private final Map<String, List<Member>> byFile;
 
     StepActors(OrmAnalysis orm, DeclaredSteps declared) {
         this.graph = orm.graph();
@@ -37,8 +35,6 @@ final class StepActors {
         this.order = new CallOrder(graph, List.of());
         this.tables = new JobTables(orm, order);
         this.declared = declared;
-        this.byFile = graph.members()
-                .collect(Collectors.groupingBy(each -> each.in().file().path()));
     }
 
     List<JobStep> named() {
@@ -107,7 +103,7 @@ final class StepActors {
                             each.className() + "." + each.method().name()))
                     .findFirst();
         }
-        return byFile.getOrDefault(step.path(), List.of()).stream()
+        return tables.membersIn(step.path()).stream()
                 .filter(each -> line(step, each.method().span().start()) <= step.line()
                         && step.line() <= line(step, each.method().span().end() - 1))
                 .max(Comparator.comparingInt(each -> each.method().span().start()));
