@@ -42,8 +42,12 @@ final class Body {
             int position,
             Construction construction) {
 
-        Context(Map<Integer, StackValue> slots, String result, int position) {
-            this(slots, field -> Optional.empty(), result, position, new Construction(false));
+        Context(
+                Map<Integer, StackValue> slots,
+                Function<Ref, Optional<StackValue>> captured,
+                String result,
+                int position) {
+            this(slots, captured, result, position, new Construction(false));
         }
     }
 

@@ -36,6 +36,8 @@ record Calls(Body body) {
     void call(int code, Ref method, Optional<StackValue> receiver, List<StackValue> arguments) {
         Optional<ClassFile> owner = classes().find(method.owner());
         Optional<Declared> declared = owner.flatMap(type -> type.method(method.name(), method.parameters()));
+        List<StackValue> operands =
+                Stream.concat(receiver.stream(), arguments.stream()).toList();
         if (method.name().endsWith(DEFAULT)
                 || method.parameters().contains("kotlin.jvm.internal.DefaultConstructorMarker")) {
             withDefaults(method, receiver, arguments);
@@ -44,7 +46,7 @@ record Calls(Body body) {
         } else if (declared.isPresent() && isAccessor(declared.get(), receiver)) {
             body.dropCall(Dropped.INLINED);
             // Only an accessor is sure to evaluate each of its arguments once.
-            List<StackValue> values = Stream.concat(receiver.stream(), arguments.stream())
+            List<StackValue> values = operands.stream()
                     .map(each -> method.name().startsWith("access$") ? each : body.keep(each))
                     .toList();
             List<String> types = Stream.concat(receiver.map(StackValue::type).stream(), method.parameters().stream())
@@ -58,8 +60,7 @@ record Calls(Body body) {
                     withoutReceiver(type, method.name(), method),
                     Optional.of(arguments.get(0)),
                     arguments.subList(1, arguments.size()));
-        } else if (!replaced(
-                method, Stream.concat(receiver.stream(), arguments.stream()).toList())) {
+        } else if (!replaced(method, operands)) {
             boolean isSuper = code == Opcodes.INVOKESPECIAL
                     && !declared.filter(each -> each.is(Opcodes.ACC_PRIVATE)).isPresent();
             String target = receiver.map(each -> each.text().equals("this")
@@ -73,7 +74,7 @@ record Calls(Body body) {
                             + classes().member(method.name())
                             + list(method, arguments),
                     method.result());
-            body.push(result.as(Coroutines.kindOf(method, receiver, arguments)));
+            body.push(result.as(Coroutines.kindOf(method, operands)));
         }
     }
 
@@ -108,8 +109,8 @@ record Calls(Body body) {
     }
 
     private Optional<StackValue> inline(ClassFile owner, Code code, Map<Integer, StackValue> slots) {
-        return new Body(body.unit(), owner, code, new Body.Context(slots, StackValue.OBJECT, body.position()))
-                .inlineInto(body);
+        Body.Context context = new Body.Context(slots, field -> Optional.empty(), StackValue.OBJECT, body.position());
+        return new Body(body.unit(), owner, code, context).inlineInto(body);
     }
 
     private void construct(Ref method, StackValue created, List<StackValue> arguments) {
@@ -126,7 +127,7 @@ record Calls(Body body) {
             StackValue object = StackValue.computed(
                     body.callMark() + "new " + classes().type(method.owner()) + list(method, arguments),
                     method.owner());
-            body.initialize(created, object.as(Coroutines.kindOf(method, Optional.empty(), arguments)));
+            body.initialize(created, object.as(Coroutines.kindOf(method, arguments)));
         }
     }
 

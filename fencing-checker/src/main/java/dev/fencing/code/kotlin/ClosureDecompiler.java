@@ -57,11 +57,7 @@ record ClosureDecompiler(Body body) {
         List<StackValue> parameters = ClassDecompiler.parameters(body.unit(), code, method.get(), values.size());
         values.addAll(parameters);
         Body.Context context = new Body.Context(
-                Body.slots(values, target.parameters()),
-                body.context().captured(),
-                target.result(),
-                body.position(),
-                new Construction(false));
+                Body.slots(values, target.parameters()), body.context().captured(), target.result(), body.position());
         return lambda(parameters, new Body(body.unit(), body.file(), code, context).source(), site.result());
     }
 
@@ -129,7 +125,7 @@ record ClosureDecompiler(Body body) {
         List<String> types = Stream.concat(Stream.of(type.name()), method.ref().parameters().stream())
                 .toList();
         Body.Context context = new Body.Context(
-                Body.slots(values, types), captured, method.ref().result(), body.position(), new Construction(false));
+                Body.slots(values, types), captured, method.ref().result(), body.position());
         return lambda(
                 parameters,
                 new Body(body.unit(), type, code, context).source(),

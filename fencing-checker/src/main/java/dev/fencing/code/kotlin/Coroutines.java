@@ -4,7 +4,6 @@ import dev.fencing.code.classpath.ClassFile.Ref;
 import dev.fencing.code.library.KotlinLibrary;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Decides whether a coroutine stays on its caller's thread, leaves it, or carries the job along. */
 final class Coroutines {
@@ -12,9 +11,7 @@ final class Coroutines {
     private Coroutines() {}
 
     /** Returns what a call's result says about threads, if it is used as a coroutine's context. */
-    static StackValue.Kind kindOf(Ref method, Optional<StackValue> receiver, List<StackValue> arguments) {
-        List<StackValue> values =
-                Stream.concat(receiver.stream(), arguments.stream()).toList();
+    static StackValue.Kind kindOf(Ref method, List<StackValue> values) {
         if (KotlinLibrary.createsCarryingExecutor(method.owner(), method.name())) {
             return StackValue.Kind.CARRYING_CONTEXT;
         } else if (KotlinLibrary.combinesContexts(method.owner(), method.name())) {
