@@ -8,13 +8,13 @@ import java.util.stream.Stream;
  */
 public enum CallbackUse {
     /** Runs it once, returns its result and lets its exceptions out. */
-    ONCE(false, false),
+    ONCE,
     /** Runs it for each element of an optional or a collection, and lets its exceptions out. */
-    FOR_EACH_ELEMENT(true, false),
+    FOR_EACH_ELEMENT,
     /** Runs it before returning, but may skip it, retry it, catch its exceptions or give it a transaction. */
-    ON_THIS_THREAD(true, true),
+    ON_THIS_THREAD,
     /** May run it at any time, on any thread. */
-    UNKNOWN(true, true);
+    UNKNOWN;
 
     private static final Pattern MEASURES = Pattern.compile(
             "io\\.micrometer\\.(?:observation\\.Observation\\.(?:observe|scoped)(?:Checked)?|core\\.instrument\\.(?:LongTask)?Timer\\.record(?:Callable)?)");
@@ -24,14 +24,6 @@ public enum CallbackUse {
             "(?:with|use)(?:Handle|Extension)|(?:in|use)Transaction|transaction(?:Result)?|do(?:Returning)?Work"
                     + "|executeWithLock|executeBatch|(?:run|call)(?:InTransaction|WithConnection)"
                     + "|tx(?:WithResult)?|(?:in|from)(?:Stateless)?(?:Session|Transaction)");
-
-    private final boolean repeats;
-    private final boolean swallows;
-
-    CallbackUse(boolean repeats, boolean swallows) {
-        this.repeats = repeats;
-        this.swallows = swallows;
-    }
 
     /** Looks up a method. The steps of a stream are not listed, because they depend on the whole pipeline. */
     public static CallbackUse of(String type, String method) {
@@ -67,12 +59,12 @@ public enum CallbackUse {
 
     /** Whether the callback may run any number of times, including never. */
     public boolean mayRepeat() {
-        return repeats;
+        return this != ONCE;
     }
 
     /** Whether the method may return although the callback has thrown. */
     public boolean maySwallow() {
-        return swallows;
+        return this != ONCE && this != FOR_EACH_ELEMENT;
     }
 
     private static boolean visitsElements(String type, String method) {
