@@ -218,7 +218,6 @@ public final class Links {
         if (!targets.isEmpty()) {
             boolean isRepository = body.stored(body.type(body.receiver(call))).isPresent();
             return targets.stream()
-                    .filter(body.fitsTypeArguments(body.receiver(call)))
                     .flatMap(each -> Stream.of(
                                     Stream.of(each),
                                     providers(each),

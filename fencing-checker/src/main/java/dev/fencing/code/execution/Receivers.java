@@ -36,7 +36,8 @@ public record Receivers(CallGraph graph) {
                 && (isSubtype(own, callee) || isSubtype(callee, own))
                 && !isInHeir(body, link.call(), callee);
         StaticType type = isOwn ? StaticType.of(own) : body.type(objects.get(0));
-        if (!inCallee.isEmpty() && !mayBe(type, inCallee, callee)) {
+        if ((!inCallee.isEmpty() && !mayBe(type, inCallee, callee))
+                || (isCall && !isOwn && new ReceiverTypes(graph).hasOtherArguments(type, callee))) {
             return Optional.empty();
         }
         String needed = inCallee.isEmpty() ? callee : inCallee;

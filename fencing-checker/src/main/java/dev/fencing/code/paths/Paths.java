@@ -18,6 +18,7 @@ import dev.fencing.code.paths.Reach.Cover;
 import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
@@ -204,14 +205,26 @@ public final class Paths {
         });
     }
 
-    /** Whether only the objects of one subclass make a write, and each caller has an object of another class. */
+    /**
+     * Whether each caller has an object of another class than the one that makes a write, and nothing else calls that
+     * class. A class that is in use may implement more of a generic service than its callers need.
+     */
     private boolean isOfUncalledClass(PathStep step) {
-        String receiver = step.reach().receiver();
-        return !receiver.isEmpty()
-                && !graph.module().isCalledElsewhere(step.member())
-                && Links.of(graph).to(step.member()).stream()
-                        .allMatch(link ->
-                                new Receivers(graph).narrow(link, receiver).isEmpty());
+        Links links = Links.of(graph);
+        Member member = step.member();
+        String type = step.reach().receiver().isEmpty()
+                ? member.className()
+                : step.reach().receiver();
+        Stream<Link> fromOutside = graph.applicationTypes(type)
+                .flatMap(Known::methods)
+                .filter(each -> each.hasBody() && !each.isConstructor())
+                .flatMap(each -> links.to(each).stream())
+                .filter(link -> !graph.module().isSubtype(type, link.caller().className()));
+        return !links.to(member).isEmpty()
+                && Stream.concat(links.to(member).stream(), fromOutside)
+                        .allMatch(
+                                link -> new Receivers(graph).narrow(link, type).isEmpty())
+                && !graph.module().isCalledElsewhere(member);
     }
 
     /** Returns the writes below a step, nearest first. */

@@ -5,6 +5,7 @@ import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.HandOffs;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Placements;
+import dev.fencing.code.execution.Receivers;
 import dev.fencing.code.execution.SecondCallers;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.library.KotlinLibrary;
@@ -63,8 +64,12 @@ public record PathMessages(CallGraph graph) {
 
     private boolean isUnused(Member member) {
         EntryPoints entries = EntryPoints.of(graph);
+        List<Links.Link> calls = Links.of(graph).to(member);
+        boolean areOfOtherClasses = !calls.isEmpty()
+                && calls.stream()
+                        .allMatch(link -> new Receivers(graph).narrow(link, "").isEmpty());
         return !member.isConstructor()
-                && entries.isUncalled(member)
+                && (entries.isUncalled(member) || areOfOtherClasses)
                 && !entries.mayBeJob(member)
                 && !entries.mayHaveUnseenCaller(member)
                 && !new SecondCallers(graph).areLikely(member)

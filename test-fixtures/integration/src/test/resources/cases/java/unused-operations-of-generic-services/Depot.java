@@ -1,0 +1,84 @@
+package com.example.depot;
+
+import dev.fencing.annotations.*;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.Scheduled;
+
+record Parcel(long id) {}
+
+record Customer(long id) {}
+
+interface Crud<T> {
+    void save(T row);
+
+    void delete(long id);
+
+    void archive(long id);
+}
+
+class Customers implements Crud<Customer> {
+    public void save(Customer row) {}
+
+    public void delete(long id) {}
+
+    public void archive(long id) {}
+}
+
+class Parcels implements Crud<Parcel> {
+    JdbcTemplate jdbc;
+
+    public void save(Parcel row) { jdbc.update("UPDATE parcel SET state = 'new' WHERE id = ?", row.id()); }
+
+    // Only customers are deleted.
+    // expect: none
+    public void delete(long id) { jdbc.update("DELETE FROM parcel WHERE id = ?", id); }
+
+    public void archive(long id) { jdbc.update("UPDATE parcel SET state = 'old' WHERE id = ?", id); }
+}
+
+abstract class CrudService {
+    void beforeDelete() {}
+
+    void beforeArchive() {}
+
+    public void get() {}
+
+    // expect: none
+    public void delete() { beforeDelete(); }
+
+    public void archive() { beforeArchive(); }
+}
+
+class Drivers extends CrudService {}
+
+class Routes extends CrudService {
+    JdbcTemplate jdbc;
+
+    @Override
+    void beforeDelete() { jdbc.update("DELETE FROM parcel"); }
+
+    @Override
+    void beforeArchive() { jdbc.update("UPDATE parcel SET state = 'old'"); }
+}
+
+class Nightly {
+    Crud<Customer> customers;
+    Crud<Parcel> parcels;
+    Drivers drivers;
+    Routes routes;
+
+    // expect: none
+    @FencedJob("nightly")
+    public void run() {
+        parcels.save(new Parcel(1));
+        customers.delete(1);
+        routes.get();
+        drivers.delete();
+    }
+
+    // expect: UnfencedWrite
+    @Scheduled(fixedDelay = 1000) public void archiveParcels() { parcels.archive(1); }
+
+    // expect: UnfencedWrite
+    @Scheduled(fixedDelay = 1000) public void archiveRoutes() { routes.archive(); }
+}
