@@ -111,7 +111,9 @@ public final class NamedMethods {
 
     private void add(Member in, Invoker invoker, UnaryOperator<Mention> passed) {
         List<String> classes = invoker.objects().stream()
-                .flatMap(each -> classes(passed.apply(new Mention(in, each))))
+                .map(each -> passed.apply(new Mention(in, each)))
+                .map(each -> graph.body(each.member()).type(each.at()).name())
+                .filter(graph::isApplication)
                 .toList();
         List<String> names = invoker.names().isEmpty()
                 ? List.of(Invokers.defaultMethod(invoker.type()))
@@ -121,7 +123,7 @@ public final class NamedMethods {
         for (String name : names) {
             // The name of a static method begins with its class.
             List<String> owners = name.contains(".") ? List.of(Names.parent(name)) : classes;
-            if (owners.isEmpty() && !Invokers.isFlow(invoker.type())) {
+            if (owners.isEmpty()) {
                 ofUnknownObjects.add(name);
             }
             List<Member> methods = methods(owners, Names.simple(name), invoker.type());
@@ -157,16 +159,6 @@ public final class NamedMethods {
 
     private static List<Member> preferring(List<Member> all, Predicate<Member> wanted) {
         return all.stream().anyMatch(wanted) ? all.stream().filter(wanted).toList() : all;
-    }
-
-    /** Returns the application's classes of an object, or of the bean whose name is given in its place. */
-    private Stream<String> classes(Mention object) {
-        TypedBody body = graph.body(object.member());
-        List<String> beans = strings(object).toList();
-        Stream<String> named = module.allTypes()
-                .filter(in -> beans.stream().anyMatch(in.type().name()::equalsIgnoreCase))
-                .map(in -> in.type().qualifiedName());
-        return Stream.concat(Stream.of(body.type(object.at()).name()), named).filter(graph::isApplication);
     }
 
     /** Returns the values of a string, with an empty one for each that is unknown. */
