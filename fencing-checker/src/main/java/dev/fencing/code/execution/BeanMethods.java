@@ -67,14 +67,14 @@ public final class BeanMethods {
                         || (DataSources.isPool(type) && isPool(each)))
                 .toList();
         Optional<String> qualifier = qualifier(in, annotations);
+        List<Member> primary = candidates.stream().filter(this::isPrimary).toList();
         if (qualifier.isPresent()) {
-            // A pool and its template may share a qualifier.
-            List<Member> qualified = candidates.stream()
-                    .filter(each -> hasName(each, qualifier.get()))
-                    .toList();
+            // A pool and its template may share a qualifier. So may two templates, of which the primary one wins.
+            Predicate<Member> fits = bean -> askedFor(in, annotations).allMatch(each -> hasName(bean, each));
+            List<Member> qualified = (primary.stream().anyMatch(fits) ? primary : candidates)
+                    .stream().filter(fits).toList();
             return qualified.isEmpty() ? named(qualifier.get()) : results(qualified);
         }
-        List<Member> primary = candidates.stream().filter(this::isPrimary).toList();
         List<Member> byName =
                 candidates.stream().filter(each -> hasName(each, name)).toList();
         if (primary.isEmpty()
@@ -107,9 +107,11 @@ public final class BeanMethods {
 
     /** Returns what the annotations of a field or parameter ask for. An own qualifier counts if a bean has it. */
     public Optional<String> qualifier(Known in, List<Annotation> annotations) {
-        return namesIn(in, annotations)
-                .filter(each -> !each.startsWith(OWN) || isDeclared(each))
-                .findFirst();
+        return askedFor(in, annotations).findFirst();
+    }
+
+    private Stream<String> askedFor(Known in, List<Annotation> annotations) {
+        return namesIn(in, annotations).filter(each -> !each.startsWith(OWN) || isDeclared(each));
     }
 
     private Stream<String> namesIn(Known in, List<Annotation> annotations) {
@@ -128,7 +130,7 @@ public final class BeanMethods {
                         .findFirst()
                         .orElse(String.join(", ", Attribute.constants(qualifier, element))))
                 .collect(Collectors.joining(", "));
-        return OWN + Names.simple(qualifier.type()) + (values.isEmpty() ? "" : "(" + values + ")");
+        return OWN + graph.module().qualified(qualifier.type(), in) + (values.isEmpty() ? "" : "(" + values + ")");
     }
 
     /** The qualifier of a setter applies to its parameter. That of a bean method names the bean itself. */
