@@ -6,6 +6,7 @@ import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.results.Fact;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Callee;
 import java.util.List;
 import java.util.Set;
@@ -53,12 +54,13 @@ final class CountHelpers {
 
     /**
      * Whether what a helper returns after a rejection is left for its caller to test. A whole run that has stopped may
-     * return how much it has done, or whether it got its lock.
+     * return how much it has done, or whether it got its lock. A helper that returns a literal may be such a run.
      */
     boolean leavesTest(Member helper, Fact result) {
-        return drawToken.contains(helper)
-                ? result.equals(Fact.ZERO_ROWS)
-                : !result.constant().isEmpty();
+        return graph.results(helper).noneMatch(each -> each.at() instanceof Expression.Value)
+                && (drawToken.contains(helper)
+                        ? result.equals(Fact.ZERO_ROWS)
+                        : !result.constant().isEmpty());
     }
 
     private Set<Member> above(List<Member> members) {

@@ -31,6 +31,17 @@ class Shelves implements Shelf {
         return true;
     }
 
+    int allOrNone(int total) {
+        if (inJob() == 0) return 0;
+        return total;
+    }
+
+    boolean step() {
+        if (inJob() == 0) return false;
+        System.out.println("stored");
+        return true;
+    }
+
     int size() {
         if (inJob() == 0) throw new IllegalStateException();
         return 3;
@@ -71,6 +82,12 @@ class Recount {
 
     // expect: none
     public void dropsAfterAWholeRun() { shelves.wholeRun(); }
+
+    // expect: none
+    @FencedJob("f") public void logsTheSizeOfARun() { System.out.println(shelves.allOrNone(5)); }
+
+    // expect: none
+    @FencedJob("g") public void endsWithAStepThatStops() { shelves.step(); }
 
     // expect: none
     @FencedJob("d") public void dropsAnotherNumber() { shelves.size(); }
