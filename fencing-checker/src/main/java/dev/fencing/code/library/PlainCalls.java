@@ -24,7 +24,8 @@ public final class PlainCalls {
     private static final NamePattern BAD_VALUES =
             new NamePattern("java\\.(lang|util|time|time\\.format)\\.(?!Runtime|IllegalState)\\w+Exception");
     private static final NamePattern OF_MAIL_OR_HTTP =
-            new NamePattern("(.*\\.)?(\\w*mail\\w*|\\w*http\\w*|web|ws|hc|feign|retrofit2?)\\..*");
+            new NamePattern("(?:(?:org\\.springframework|org\\.apache(?:\\.commons)?|jakarta|javax|java\\.net)"
+                    + "\\.(?:mail|http|web|ws|hc)|feign|okhttp3|retrofit2?)\\..*");
     private static final NamePattern SNEAKY =
             new NamePattern("sneak\\w*|rethrow|throwException|throwAsUnchecked\\w*|asRuntimeException");
     private static final NamePattern BUILDS = new NamePattern("append|bind\\w*|params?|with\\p{Lu}\\w*");

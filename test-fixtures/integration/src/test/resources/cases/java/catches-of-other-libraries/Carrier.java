@@ -1,5 +1,6 @@
 package com.example.depot;
 
+import com.example.mailer.store.StoreException;
 import dev.fencing.annotations.*;
 import org.springframework.core.NestedRuntimeException;
 import org.springframework.dao.DataAccessException;
@@ -41,6 +42,20 @@ class Carrier {
             failures++;
         }
         // expect: none
+        jdbc.update("UPDATE parcel SET state = 'sent'");
+
+    }
+
+    @Transactional
+    public void ofOwnLibrary(long id, @FencingEpoch long epoch, Runnable store) {
+        if (jdbc.update(RENEW, id, epoch) == 0) return;
+        try {
+            store.run();
+            jdbc.update("INSERT INTO calls VALUES (1)");
+        } catch (StoreException refused) {
+            failures++;
+        }
+        // expect: UnfencedWrite
         jdbc.update("UPDATE parcel SET state = 'sent'");
 
     }
