@@ -2,8 +2,10 @@ package dev.fencing.code.summary;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.resolve.EpochTypes;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.results.Fact;
 import dev.fencing.code.tree.Expression;
@@ -54,13 +56,25 @@ final class CountHelpers {
 
     /**
      * Whether what a helper returns after a rejection is left for its caller to test. A whole run that has stopped may
-     * return how much it has done, or whether it got its lock. A helper that returns a literal may be such a run.
+     * return how much it has done, or whether it got its lock. A helper that returns a literal after its write may be
+     * such a run.
      */
     boolean leavesTest(Member helper, Fact result) {
-        return graph.results(helper).noneMatch(each -> each.at() instanceof Expression.Value)
-                && (drawToken.contains(helper)
-                        ? result.equals(Fact.ZERO_ROWS)
-                        : !result.constant().isEmpty());
+        if (graph.results(helper).anyMatch(this::isLiteralAfterWrite)) {
+            return false;
+        }
+        return drawToken.contains(helper)
+                ? result.equals(Fact.ZERO_ROWS)
+                : !result.constant().isEmpty();
+    }
+
+    private boolean isLiteralAfterWrite(Mention result) {
+        TypedBody body = graph.body(result.member());
+        return result.at() instanceof Expression.Value
+                && body.syntax().calls().stream()
+                        .filter(call -> call.span().end() <= result.at().span().start())
+                        .flatMap(call -> body.reached(call).stream())
+                        .anyMatch(each -> helpers.contains(each) || callee(each).answers());
     }
 
     private Set<Member> above(List<Member> members) {

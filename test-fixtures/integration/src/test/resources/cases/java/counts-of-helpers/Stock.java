@@ -36,6 +36,11 @@ class Shelves implements Shelf {
         return total;
     }
 
+    int unlessEmpty(int total) {
+        if (total == 0) return 0;
+        return inJob();
+    }
+
     boolean step() {
         if (inJob() == 0) return false;
         System.out.println("stored");
@@ -85,6 +90,9 @@ class Recount {
 
     // expect: none
     @FencedJob("f") public void logsTheSizeOfARun() { System.out.println(shelves.allOrNone(5)); }
+
+    // expect: FencedResultIgnored
+    @FencedJob("h") public void dropsACountBesideALiteral() { shelves.unlessEmpty(5); }
 
     // expect: none
     @FencedJob("g") public void endsWithAStepThatStops() { shelves.step(); }
