@@ -3,7 +3,6 @@ package dev.fencing.gradle;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.gradle.api.GradleException;
 import org.gradle.api.Plugin;
 import org.gradle.api.Project;
@@ -60,12 +59,24 @@ public final class FencingPlugin implements Plugin<Project> {
                 "fencingJobs",
                 "jobs",
                 "Lists, stops or pauses the jobs of a live database.",
-                ofOperator("action", "job", "reason", "until", "stop", "after"));
+                List.of(
+                        "url",
+                        "user",
+                        "password",
+                        "tableGroup",
+                        "leaseTable",
+                        "sharedCounter",
+                        "action",
+                        "job",
+                        "reason",
+                        "until",
+                        "stop",
+                        "after"));
         tasks.register(
                 "fencingResetEpochs",
                 "reset-epochs",
                 "Moves all epochs forward after a restore, or only prints them.",
-                ofOperator("apply", "gap"));
+                List.of("url", "user", "password", "tableGroup", "leaseTable", "sharedCounter", "apply", "gap"));
         new Tasks(root, options, List.of())
                 .register(
                         "fencingExplain",
@@ -83,12 +94,6 @@ public final class FencingPlugin implements Plugin<Project> {
                 JavacChecks.addTo(root, options.shared());
             }
         });
-    }
-
-    /** Returns the options of a task that acts on the jobs of a live database. */
-    private static List<String> ofOperator(String... own) {
-        Stream<String> database = Stream.of("url", "user", "password", "tableGroup", "leaseTable", "sharedCounter");
-        return Stream.concat(database, Stream.of(own)).toList();
     }
 
     private static void requireSupported(Project project) {
