@@ -37,7 +37,7 @@ public record Receivers(CallGraph graph) {
                 && !isInHeir(body, link.call(), callee);
         StaticType type = isOwn ? StaticType.of(own) : body.type(objects.get(0));
         if ((!inCallee.isEmpty() && !mayBe(type, inCallee, callee))
-                || (isCall && !isOwn && new ReceiverTypes(graph).hasOtherArguments(type, callee))) {
+                || (isCall && !isOwn && !body.fitsTypeArguments(objects.get(0)).test(link.callee()))) {
             return Optional.empty();
         }
         String needed = inCallee.isEmpty() ? callee : inCallee;

@@ -14,6 +14,8 @@ interface Crud<T> {
     void delete(long id);
 
     void archive(long id);
+
+    void purge();
 }
 
 class Customers implements Crud<Customer> {
@@ -22,6 +24,8 @@ class Customers implements Crud<Customer> {
     public void delete(long id) {}
 
     public void archive(long id) {}
+
+    public void purge() {}
 }
 
 class Parcels implements Crud<Parcel> {
@@ -34,6 +38,8 @@ class Parcels implements Crud<Parcel> {
     public void delete(long id) { jdbc.update("DELETE FROM parcel WHERE id = ?", id); }
 
     public void archive(long id) { jdbc.update("UPDATE parcel SET state = 'old' WHERE id = ?", id); }
+
+    public void purge() { jdbc.update("DELETE FROM parcel WHERE state = 'old'"); }
 }
 
 abstract class CrudService {
@@ -81,4 +87,13 @@ class Nightly {
 
     // expect: UnfencedWrite
     @Scheduled(fixedDelay = 1000) public void archiveRoutes() { routes.archive(); }
+
+    // expect: UnfencedWrite
+    @Scheduled(fixedDelay = 1000) public void purgeEither() {
+        var service = System.nanoTime() % 2 == 0 ? customers : parcels;
+        service.purge();
+    }
+
+    // expect: UnfencedWrite
+    @Scheduled(fixedDelay = 1000) public void purgeAll() { java.util.List.of(customers, parcels).forEach(each -> each.purge()); }
 }
