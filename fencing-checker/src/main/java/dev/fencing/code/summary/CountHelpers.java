@@ -8,7 +8,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.results.Fact;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.code.types.Constants;
 import dev.fencing.code.value.Callee;
 import java.util.List;
 import java.util.Set;
@@ -56,11 +56,11 @@ final class CountHelpers {
 
     /**
      * Whether what a helper returns after a rejection is left for its caller to test. A whole run that has stopped may
-     * return how much it has done, or whether it got its lock. A helper that returns a literal after its write may be
+     * return how much it has done, or whether it got its lock. A helper that returns a constant after its write may be
      * such a run.
      */
     boolean leavesTest(Member helper, Fact result) {
-        if (graph.results(helper).anyMatch(this::isLiteralAfterWrite)) {
+        if (graph.results(helper).anyMatch(this::mayBeConstantAfterWrite)) {
             return false;
         }
         return drawToken.contains(helper)
@@ -68,13 +68,15 @@ final class CountHelpers {
                 : !result.constant().isEmpty();
     }
 
-    private boolean isLiteralAfterWrite(Mention result) {
+    private boolean mayBeConstantAfterWrite(Mention result) {
         TypedBody body = graph.body(result.member());
-        return result.at() instanceof Expression.Value
-                && body.syntax().calls().stream()
-                        .filter(call -> call.span().end() <= result.at().span().start())
-                        .flatMap(call -> body.reached(call).stream())
-                        .anyMatch(each -> helpers.contains(each) || callee(each).answers());
+        return body.syntax().sources().ends(result.at()).stream()
+                .filter(each -> Constants.of(body.types(), each).isPresent()
+                        || Constants.number(body.types(), each).isPresent())
+                .flatMap(each -> body.syntax().calls().stream()
+                        .filter(call -> call.span().end() <= each.span().start()))
+                .flatMap(call -> body.reached(call).stream())
+                .anyMatch(each -> helpers.contains(each) || callee(each).answers());
     }
 
     private Set<Member> above(List<Member> members) {

@@ -36,6 +36,17 @@ class Shelves implements Shelf {
         return total;
     }
 
+    static final int NONE = 0;
+
+    int allOrMinusOne(int total) {
+        if (inJob() == 0) return -1;
+        return total;
+    }
+
+    int allOrConstant(int total) {
+        return inJob() == 0 ? NONE : total;
+    }
+
     int unlessEmpty(int total) {
         if (total == 0) return 0;
         return inJob();
@@ -93,6 +104,10 @@ class Recount {
 
     // expect: FencedResultIgnored
     @FencedJob("h") public void dropsACountBesideALiteral() { shelves.unlessEmpty(5); }
+
+    // expect: none
+    @FencedJob("i") public void logsANegativeSize() { System.out.println(shelves.allOrMinusOne(5)); }
+    @FencedJob("j") public void logsAConstantSize() { System.out.println(shelves.allOrConstant(5)); }
 
     // expect: none
     @FencedJob("g") public void endsWithAStepThatStops() { shelves.step(); }
