@@ -18,13 +18,13 @@ final class CheckCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        Terminal terminal = terminal();
         FailOn threshold = reports.validate(folder());
-        Report report = CheckRun.of(input.config(folder()), terminal().err()::println);
-        reports.publish(report, folder(), terminal());
+        Report report = CheckRun.of(input.config(folder()), terminal.err()::println);
+        reports.publish(report, folder(), terminal);
         if (report.findings().stream()
                 .anyMatch(each -> each.place().path().matches("(.*/)?src/test/(java|kotlin)/.*"))) {
-            terminal()
-                    .err()
+            terminal.err()
                     .println(
                             "Some findings are in tests. To leave those out, name only the other folders, such as src/main."
                                     + " With --exclude '**/src/test/**', tests still count as callers.");
@@ -34,8 +34,7 @@ final class CheckCommand extends Subcommand {
         }
         return report.coverage().analysedAny()
                 ? Main.CLEAN
-                : terminal()
-                        .fail(
-                                "Nothing was checked, because every file is excluded or unreadable: correct the paths or --exclude.");
+                : terminal.fail(
+                        "Nothing was checked, because every file is excluded or unreadable: correct the paths or --exclude.");
     }
 }
