@@ -32,8 +32,10 @@ import java.util.stream.Stream;
 /**
  * Predicts the writes of Java and Kotlin code that the checks accept and the guards refuse. A write whose outcome
  * depends on the stored epochs is left out.
+ *
+ * @param group the modules that use the database; any of them may install the guards
  */
-final class RefusedCode {
+record RefusedCode(Program program, List<LoadedModule> group, List<MapperStatement> statements) {
 
     private static final int LISTED = 10;
     private static final Set<String> UNCERTAIN =
@@ -51,17 +53,6 @@ final class RefusedCode {
     }
 
     private record Refused(UnmarkedWriters.Writer writer, String kind, Need need) {}
-
-    private final Program program;
-    private final List<LoadedModule> group;
-    private final List<MapperStatement> statements;
-
-    /** @param group the modules that use the database; any of them may install the guards */
-    RefusedCode(Program program, List<LoadedModule> group, List<MapperStatement> statements) {
-        this.program = program;
-        this.group = group;
-        this.statements = statements;
-    }
 
     /** Returns one warning for each table. A write that is an error already is not among them. */
     CheckResult in(List<WriteSite> sites, Declarations declarations, JavaSources sources) {

@@ -18,23 +18,13 @@ import java.util.stream.Stream;
  * Finds the SQL that a shell script passes to a database client, even through nested shells, as in {@code ssh db "psql
  * -c '…'"}.
  */
-public final class ShellStatements {
+public record ShellStatements(TextFile file, InputLedger ledger, DialectChoice dialects) {
 
     private static final int MAX_DEPTH = 4;
 
     /** Matches the start of a line that is a shell command and cannot be SQL. */
     private static final Pattern COMMAND = Pattern.compile(
             "(?m)^[ \\t]*+(?:#!|set [-+]\\w|(?:export|echo|cd|exec|psql|mysql|mariadb|sqlplus|sqlcmd) |if \\[|fi$|done$)");
-
-    private final TextFile file;
-    private final InputLedger ledger;
-    private final DialectChoice dialects;
-
-    private ShellStatements(TextFile file, InputLedger ledger, DialectChoice dialects) {
-        this.file = file;
-        this.ledger = ledger;
-        this.dialects = dialects;
-    }
 
     /**
      * Returns the SQL statements in a shell script. Each is preceded by the comments above its shell command, which may
