@@ -207,7 +207,7 @@ public final class Paths {
 
     /**
      * Whether each caller has an object of another class than the one that makes a write, and nothing else calls that
-     * class. A class that is in use may implement more of a generic service than its callers need.
+     * class, not even a framework. A class in use may implement more of a generic service than its callers need.
      */
     private boolean isOfUncalledClass(PathStep step) {
         Links links = Links.of(graph);
@@ -215,15 +215,18 @@ public final class Paths {
         String type = step.reach().receiver().isEmpty()
                 ? member.className()
                 : step.reach().receiver();
-        Stream<Link> fromOutside = graph.applicationTypes(type)
+        List<Member> methods = graph.applicationTypes(type)
                 .flatMap(Known::methods)
                 .filter(each -> each.hasBody() && !each.isConstructor())
+                .toList();
+        Stream<Link> fromOutside = methods.stream()
                 .flatMap(each -> links.to(each).stream())
                 .filter(link -> !graph.module().isSubtype(type, link.caller().className()));
         return !links.to(member).isEmpty()
                 && Stream.concat(links.to(member).stream(), fromOutside)
                         .allMatch(
                                 link -> new Receivers(graph).narrow(link, type).isEmpty())
+                && methods.stream().noneMatch(EntryPoints.of(graph)::isCalledByFramework)
                 && !graph.module().isCalledElsewhere(member);
     }
 

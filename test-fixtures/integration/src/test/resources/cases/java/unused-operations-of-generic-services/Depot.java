@@ -67,6 +67,27 @@ class Routes extends CrudService {
     void beforeArchive() { jdbc.update("UPDATE parcel SET state = 'old'"); }
 }
 
+class Docks extends CrudService {
+    JdbcTemplate jdbc;
+
+    // Only Spring calls this class, which is therefore in use.
+    // expect: none
+    @Override
+    void beforeDelete() { jdbc.update("DELETE FROM parcel"); }
+
+    @Scheduled(fixedDelay = 1000) public void count() {}
+}
+
+class Ramps extends CrudService {
+    JdbcTemplate jdbc;
+
+    @Override
+    void beforeDelete() { jdbc.update("DELETE FROM parcel"); }
+
+    // expect: UnfencedWrite
+    @Scheduled(fixedDelay = 1000) public void clear() { delete(); }
+}
+
 class Nightly {
     Crud<Customer> customers;
     Crud<Parcel> parcels;
