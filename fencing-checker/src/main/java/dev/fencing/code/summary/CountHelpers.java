@@ -8,11 +8,14 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.results.Fact;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Constants;
 import dev.fencing.code.value.Callee;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the methods that may return the result of a fenced write, although their signatures show no claim. Their
@@ -57,15 +60,29 @@ final class CountHelpers {
     /**
      * Whether what a helper returns after a rejection is left for its caller to test. A whole run that has stopped may
      * return how much it has done, or whether it got its lock. A helper that returns a constant after its write may be
-     * such a run.
+     * such a run, and so may one that passes on such a result.
      */
     boolean leavesTest(Member helper, Fact result) {
-        if (graph.results(helper).anyMatch(this::mayBeConstantAfterWrite)) {
+        if (Worklist.closure(graph.results(helper).toList(), this::passedOn).stream()
+                .anyMatch(this::mayBeConstantAfterWrite)) {
             return false;
         }
         return drawToken.contains(helper)
                 ? result.equals(Fact.ZERO_ROWS)
                 : !result.constant().isEmpty();
+    }
+
+    /** Returns the results of the methods and callbacks from which a result is computed. */
+    private Stream<Mention> passedOn(Mention result) {
+        TypedBody body = graph.body(result.member());
+        return Trees.find(result.at(), Expression.class)
+                .flatMap(each -> body.syntax().sources().ends(each).stream())
+                .flatMap(end -> Trees.find(end, Expression.class))
+                .flatMap(each -> each instanceof Expression.Call call
+                        ? body.reached(call).stream()
+                                .filter(this::mayReturnCount)
+                                .flatMap(graph::results)
+                        : body.syntax().results(each).stream().map(inner -> new Mention(result.member(), inner)));
     }
 
     private boolean mayBeConstantAfterWrite(Mention result) {
@@ -76,7 +93,11 @@ final class CountHelpers {
                 .flatMap(each -> body.syntax().calls().stream()
                         .filter(call -> call.span().end() <= each.span().start()))
                 .flatMap(call -> body.reached(call).stream())
-                .anyMatch(each -> helpers.contains(each) || callee(each).answers());
+                .anyMatch(this::mayReturnCount);
+    }
+
+    private boolean mayReturnCount(Member member) {
+        return helpers.contains(member) || callee(member).answers();
     }
 
     private Set<Member> above(List<Member> members) {

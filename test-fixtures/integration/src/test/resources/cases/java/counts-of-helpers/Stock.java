@@ -3,6 +3,7 @@ package com.example.depot;
 import dev.fencing.annotations.*;
 import dev.fencing.runtime.*;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
 class Stock {
     static final String SET = "UPDATE inventory SET quantity = 0, writer_epoch = ? WHERE sku = 'a' AND writer_epoch < ?";
@@ -58,6 +59,29 @@ class Shelves implements Shelf {
         return true;
     }
 
+    TransactionTemplate transactions;
+
+    boolean stepInTransaction() {
+        Boolean stored = transactions.execute(status -> {
+            if (inJob() == 0) return false;
+            return true;
+        });
+        return Boolean.TRUE.equals(stored);
+    }
+
+    int countInTransaction() { return transactions.execute(status -> inJob()); }
+
+    boolean passesOnAStep() { return stepWith(CurrentJob.execution().orElseThrow().token().epoch()); }
+
+    boolean stepWith(@FencingEpoch long epoch) {
+        if (stock.clear(epoch) == 0) return false;
+        return true;
+    }
+
+    boolean passesOnATest() { return testWith(CurrentJob.execution().orElseThrow().token().epoch()); }
+
+    boolean testWith(@FencingEpoch long epoch) { return stock.clear(epoch) == 1; }
+
     int size() {
         if (inJob() == 0) throw new IllegalStateException();
         return 3;
@@ -111,6 +135,18 @@ class Recount {
 
     // expect: none
     @FencedJob("g") public void endsWithAStepThatStops() { shelves.step(); }
+
+    // expect: none
+    @FencedJob("k") public void endsWithATransactionThatStops() { shelves.stepInTransaction(); }
+
+    // expect: FencedResultIgnored
+    @FencedJob("l") public void dropsTheCountOfATransaction() { shelves.countInTransaction(); }
+
+    // expect: none
+    @FencedJob("m") public void endsWithAStepBehindAFacade() { shelves.passesOnAStep(); }
+
+    // expect: FencedResultIgnored
+    @FencedJob("n") public void dropsATestBehindAFacade() { shelves.passesOnATest(); }
 
     // expect: none
     @FencedJob("d") public void dropsAnotherNumber() { shelves.size(); }
