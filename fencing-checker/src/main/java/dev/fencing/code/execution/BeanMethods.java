@@ -61,24 +61,27 @@ public final class BeanMethods {
 
     /** Traces what Spring injects into a field or parameter. */
     public Optional<Stream<Mention>> injected(Known in, String type, String name, List<Annotation> annotations) {
-        List<Member> candidates = declared.stream()
+        Optional<String> qualifier = qualifier(in, annotations);
+        List<Member> ofType = declared.stream()
                 .filter(each -> graph.module().runTogether(in, each.in()))
                 .filter(each -> Names.simple(each.method().result()).equals(Names.simple(type))
-                        || (DataSources.isPool(type) && isPool(each)))
+                        || (DataSources.isPool(type) && isPool(each))
+                        || (qualifier.isPresent()
+                                && DataSources.isTemplateOf(each.method().result(), type)))
                 .toList();
-        Optional<String> qualifier = qualifier(in, annotations);
-        List<Member> primary = candidates.stream().filter(this::isPrimary).toList();
-        if (qualifier.isPresent()) {
-            // A pool and its template may share a qualifier. So may two templates, of which the primary one wins.
-            Predicate<Member> fits = bean -> askedFor(in, annotations).allMatch(each -> hasName(bean, each));
-            List<Member> qualified = (primary.stream().anyMatch(fits) ? primary : candidates)
-                    .stream().filter(fits).toList();
-            return qualified.isEmpty() ? named(qualifier.get()) : results(qualified);
+        // A pool and its template may share a qualifier, and so may two templates.
+        List<Member> candidates = ofType.stream()
+                .filter(bean -> askedFor(in, annotations).allMatch(each -> hasName(bean, each)))
+                .toList();
+        if (qualifier.isPresent() && candidates.isEmpty()) {
+            return named(qualifier.get());
         }
+        List<Member> primary = candidates.stream().filter(this::isPrimary).toList();
         List<Member> byName =
                 candidates.stream().filter(each -> hasName(each, name)).toList();
         if (primary.isEmpty()
                 && byName.isEmpty()
+                && candidates.equals(ofType)
                 && areAlternatives(candidates)
                 && Names.simple(type).equals("DataSource")) {
             // The application starts only while one of these pools is active, which is then the job's.

@@ -69,6 +69,11 @@ public final class DataSources {
         return annotation.equals("Primary");
     }
 
+    /** Whether a bean's type is the template that implements an interface of Spring, such as {@code JdbcOperations}. */
+    public static boolean isTemplateOf(String bean, String type) {
+        return LibraryTypes.simple(bean).equals(LibraryTypes.simple(type).replace("Operations", "Template"));
+    }
+
     public static boolean isPool(String type) {
         return type.endsWith("DataSource") && !WRAPPERS.contains(LibraryTypes.simple(type));
     }
