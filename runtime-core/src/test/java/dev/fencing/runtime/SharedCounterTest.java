@@ -146,7 +146,8 @@ class SharedCounterTest {
                         .isTrue();
                 assertThat(last.get(name)).isGreaterThan(before);
                 if (i % 20 == 10) {
-                    assertThat(leases.purge(Duration.ofMillis(1))).isPositive();
+                    // In memory, all three names may have been used within the last millisecond.
+                    Instance.await(() -> leases.purge(Duration.ofMillis(1)) > 0);
                 }
             }
         }
