@@ -6,7 +6,7 @@
 
     <groupId>dev.fencing</groupId>
     <artifactId>fencing-parent</artifactId>
-    <version>0.15.0</version>
+    <version>0.16.0</version>
     <packaging>pom</packaging>
 
     <name>Fencing</name>

@@ -7,7 +7,7 @@
     <parent>
         <groupId>dev.fencing</groupId>
         <artifactId>fencing-parent</artifactId>
-        <version>0.15.0</version>
+        <version>0.16.0</version>
     </parent>
 
     <artifactId>fencing-testing</artifactId>

@@ -11,7 +11,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <fencing.version>0.15.0</fencing.version>
+        <fencing.version>0.16.0</fencing.version>
     </properties>
 
     <dependencies>

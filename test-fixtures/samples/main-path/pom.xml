@@ -59,17 +59,17 @@
         <dependency>
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-annotations</artifactId>
-            <version>0.15.0</version>
+            <version>0.16.0</version>
         </dependency>
         <dependency>
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-runtime-core</artifactId>
-            <version>0.15.0</version>
+            <version>0.16.0</version>
         </dependency>
         <dependency>
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-testing</artifactId>
-            <version>0.15.0</version>
+            <version>0.16.0</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -85,7 +85,7 @@
             <plugin>
                 <groupId>dev.fencing</groupId>
                 <artifactId>fencing-maven-plugin</artifactId>
-                <version>0.15.0</version>
+                <version>0.16.0</version>
                 <executions>
                     <execution>
                         <goals>
@@ -113,7 +113,7 @@
                         <path>
                             <groupId>dev.fencing</groupId>
                             <artifactId>fencing-checker</artifactId>
-                            <version>0.15.0</version>
+                            <version>0.16.0</version>
                         </path>
                     </annotationProcessorPaths>
                 </configuration>

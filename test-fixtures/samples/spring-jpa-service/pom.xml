@@ -17,7 +17,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <fencing.version>0.15.0</fencing.version>
+        <fencing.version>0.16.0</fencing.version>
         <fencing.failOn>warning</fencing.failOn>
         <spring-boot.version>4.2.0</spring-boot.version>
         <flyway.starter>spring-boot-starter-flyway</flyway.starter>
