@@ -146,6 +146,9 @@ public @interface FencedJob {
 
     /** What a call does if the name of its job is taken. */
     enum IfTaken {
+        /** As {@link #SKIP}. A method with parameters must choose, because another run may not do its call's work. */
+        DEFAULT,
+
         /**
          * Returns without running the method. This suits periodic jobs, which another instance is running. The method
          * must be void, or return a boolean or an {@code Optional}, which is then false or empty.
