@@ -11,7 +11,7 @@ interface Cleaner { fun clean() }
 
 @Service class BadChosenService(private val dry: DryRunCleaner, private val real: RealCleaner) {
     var dryRun = false
-    @FencedJob("clean-now") fun now() = real.clean()
+    @FencedJob("clean-now", transactions = FencedJob.Transactions.ONE) fun now() = real.clean()
     @Scheduled(fixedDelay = 60_000)
     fun run() { val cleaner = if (dryRun) dry else real; cleaner.clean() }
 }

@@ -9,7 +9,7 @@ interface Handler<T> { fun handle(command: T) }
 @Service class DropHandler(private val parcels: Parcels) : Handler<ParcelId> { override fun handle(command: ParcelId) = parcels.deleteById(command.value) }
 
 @Service class BadGenericHandler(private val handler: Handler<ParcelId>, private val direct: DropHandler) {
-    @FencedJob("handle-now") fun now() = direct.handle(ParcelId(1))
+    @FencedJob("handle-now", transactions = FencedJob.Transactions.ONE) fun now() = direct.handle(ParcelId(1))
     @Scheduled(fixedDelay = 60_000)
     fun run() = handler.handle(ParcelId(2))
 }

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Service
 fun discard(parcels: Parcels, id: Long = 1) = parcels.deleteById(id)
 
 @Service class BadMultifile(private val parcels: Parcels) {
-    @FencedJob("discard") fun now() = discard(parcels, 2)
+    @FencedJob("discard", transactions = FencedJob.Transactions.ONE) fun now() = discard(parcels, 2)
 
     @Scheduled(fixedDelay = 1) fun run() = discard(parcels)
 }

@@ -18,7 +18,7 @@ class StoredLine(private val jdbc: JdbcTemplate) : ReadWriteProperty<Any, Int> {
 open class GoodDelegateInJob(jdbc: JdbcTemplate) {
     private var line by StoredLine(jdbc)
 
-    @FencedJob("import")
+    @FencedJob("import", transactions = FencedJob.Transactions.ONE)
     open fun fenced() {
         line = 5
     }

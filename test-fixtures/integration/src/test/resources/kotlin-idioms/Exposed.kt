@@ -120,7 +120,7 @@ object TariffRows : Table("tariff") { val epoch = long("writer_epoch") }
 }
 
 @Service class BadDslOtherThread {
-    @Scheduled(fixedDelay = 1) @FencedJob("BadDslOtherThread") fun run() {
+    @Scheduled(fixedDelay = 1) @FencedJob("BadDslOtherThread", transactions = FencedJob.Transactions.ONE) fun run() {
         kotlin.concurrent.thread { transaction { ParcelRows.deleteAll() } }
     }
 }
@@ -165,7 +165,7 @@ object TariffRows : Table("tariff") { val epoch = long("writer_epoch") }
 }
 
 @Service class GoodDslInJob(private val store: RowStore) {
-    @Scheduled(fixedDelay = 1) @FencedJob("GoodDslInJob") fun run() {
+    @Scheduled(fixedDelay = 1) @FencedJob("GoodDslInJob", transactions = FencedJob.Transactions.ONE) fun run() {
         transaction { ParcelRows.update { it[attempts] = 1 }; ParcelRow.new { attempts = 1 }.delete() }
         transaction { exec("DELETE FROM parcel") }
         store.clear()

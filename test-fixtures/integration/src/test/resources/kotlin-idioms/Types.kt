@@ -20,10 +20,10 @@ interface Sweeper {
 interface Handling<T> { fun take(command: T) }
 
 @Service class LeasedHandling(private val parcels: Parcels) : Handling<ParcelId> {
-    @FencedJob("handling-#{#p0}") override fun take(command: ParcelId) = parcels.deleteById(command.value)
+    @FencedJob("handling-#{#p0}", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP) override fun take(command: ParcelId) = parcels.deleteById(command.value)
 }
 
-@Service class GoodSweep(private val sweeper: Sweeper) { @FencedJob("sweep") fun run() = sweeper.sweep() }
+@Service class GoodSweep(private val sweeper: Sweeper) { @FencedJob("sweep", transactions = FencedJob.Transactions.ONE) fun run() = sweeper.sweep() }
 
 @Service class BadLazyWrite(private val parcels: Parcels) {
     private val cleared by lazy { parcels.deleteAll(); true }
@@ -181,7 +181,7 @@ interface Handling<T> { fun take(command: T) }
 }
 
 @Service class GoodChosenInJob(private val parcels: Parcels, private val notes: Notes, private val template: JdbcAggregateTemplate) {
-    @Scheduled(fixedDelay = 1) @FencedJob("GoodChosenInJob") fun run() {
+    @Scheduled(fixedDelay = 1) @FencedJob("GoodChosenInJob", transactions = FencedJob.Transactions.ONE) fun run() {
         (if (flag()) notes else parcels).deleteAll()
         template.insertAll((1..9).map { Voucher(code = "a") })
     }
@@ -194,7 +194,7 @@ interface Handling<T> { fun take(command: T) }
 }
 
 @Service class GoodQueryCallback(private val parcels: Parcels, private val jdbc: JdbcTemplate) {
-    @Scheduled(fixedDelay = 1) @FencedJob("GoodQueryCallback") fun run() {
+    @Scheduled(fixedDelay = 1) @FencedJob("GoodQueryCallback", transactions = FencedJob.Transactions.ONE) fun run() {
         jdbc.query("SELECT id FROM note WHERE id > ?", 1) { rows, _ -> parcels.deleteById(rows.getLong(1)) }
     }
 }

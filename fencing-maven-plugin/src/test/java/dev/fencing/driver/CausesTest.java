@@ -67,7 +67,9 @@ final class CausesTest extends CheckedFolder {
         });
 
         bean("Mail", "Task task; Executor pool; void send() { pool.execute(() -> task.close()); }");
-        for (String annotation : List.of("@FencedJob(\"mail\")", WRITER.replace(")", ", background = true)"))) {
+        for (String annotation : List.of(
+                "@FencedJob(value = \"mail\", transactions = FencedJob.Transactions.ONE)",
+                WRITER.replace(")", ", background = true)"))) {
             bean("Task", "Store store; " + annotation + " public void close() { store.close(); }");
             assertThat(found()).isEmpty();
         }
@@ -95,7 +97,7 @@ final class CausesTest extends CheckedFolder {
         bean("Desk", "Store store; @PostMapping public void edit() { store.close(); }");
         assertThat(remedies(parcels())).singleElement().asString().startsWith("Annotate Desk.edit with @NonJobWriter");
 
-        bean("Nightly", "@FencedJob(\"a\") public void run() {}");
+        bean("Nightly", "@FencedJob(value = \"a\", transactions = FencedJob.Transactions.ONE) public void run() {}");
         bean("Desk", "Store store; Nightly job; @PostMapping public void edit() { store.close(); job.run(); }");
         assertThat(remedies(parcels()))
                 .singleElement()

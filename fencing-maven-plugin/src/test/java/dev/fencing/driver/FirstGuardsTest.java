@@ -20,7 +20,7 @@ final class FirstGuardsTest extends MigratedProject {
         resource(schema, CREATE);
         write(
                 "src/main/java/Job.java",
-                "class Job { @dev.fencing.annotations.FencedJob(\"job\") public void run() {} }");
+                "class Job { @dev.fencing.annotations.FencedJob(value = \"job\", transactions = dev.fencing.annotations.FencedJob.Transactions.ONE) public void run() {} }");
 
         assertThat(printed(MigrationRun.of(
                         List.of(new BuildModule(project(), () -> drivers(driver))),

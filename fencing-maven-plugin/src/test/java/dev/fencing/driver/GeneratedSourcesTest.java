@@ -38,7 +38,10 @@ final class GeneratedSourcesTest extends MigratedProject {
 
         write("src/main/java/Nightly.java", JOB.formatted(""));
         assertThat(warning(project()).orElseThrow()).contains("Dao.java", "[UnfencedWrite]");
-        write("src/main/java/Nightly.java", JOB.formatted("@dev.fencing.annotations.FencedJob(\"nightly\")"));
+        write(
+                "src/main/java/Nightly.java",
+                JOB.formatted(
+                        "@dev.fencing.annotations.FencedJob(value = \"nightly\", transactions = dev.fencing.annotations.FencedJob.Transactions.ONE)"));
         assertThat(warning(project())).isEmpty();
     }
 

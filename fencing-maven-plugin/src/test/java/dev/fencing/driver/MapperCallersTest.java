@@ -37,7 +37,7 @@ final class MapperCallersTest {
                 class Jobs {
                     Parcels parcels;
                     org.apache.ibatis.session.SqlSession session;
-                    @FencedJob("close") void fenced() { parcels.close(); }
+                    @FencedJob(value = "close", transactions = FencedJob.Transactions.ONE) void fenced() { parcels.close(); }
                     @NonJobWriter(tables = "parcel", reason = "the form") void edit() { parcels.close(); }
                     @Scheduled void nightly() { parcels.close(); }
                     @Scheduled void byId() { session.delete("Parcels.unused"); }

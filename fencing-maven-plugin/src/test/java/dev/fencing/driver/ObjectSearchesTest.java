@@ -46,7 +46,7 @@ final class ObjectSearchesTest {
                 @Service class Purge implements Runnable {
                     JdbcTemplate jdbc;
                     Purge(Registry registry) { registry.add(this); }
-                    @FencedJob("purge") public void run() { jdbc.update("DELETE FROM parcel"); }
+                    @FencedJob(value = "purge", transactions = FencedJob.Transactions.ONE) public void run() { jdbc.update("DELETE FROM parcel"); }
                 }
                 """);
 
@@ -92,7 +92,7 @@ final class ObjectSearchesTest {
                     Object task = new Saver();
                     List<Object> tasks = List.of(new Saver());
                     Object name = "purge";
-                    @FencedJob("purge") public void run() { engine.launch(%s); }
+                    @FencedJob(value = "purge", transactions = FencedJob.Transactions.ONE) public void run() { engine.launch(%s); }
                 }
                 """.formatted(argument));
 

@@ -26,7 +26,7 @@ final class RoutingDepthTest {
             @FencedTable(value = "parcel", fence = Fence.TRANSACTION)
             @Service class Purge {
                 JdbcTemplate jdbc;
-                @FencedJob("purge") public void run() { Helpers.step0(); jdbc.update("DELETE FROM parcel"); }
+                @FencedJob(value = "purge", transactions = FencedJob.Transactions.ONE) public void run() { Helpers.step0(); jdbc.update("DELETE FROM parcel"); }
             }
             class Helpers {
                 %s

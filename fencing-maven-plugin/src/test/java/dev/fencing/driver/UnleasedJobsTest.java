@@ -31,7 +31,7 @@ final class UnleasedJobsTest {
                 }""");
         write(
                 "Purge",
-                "@Service class Purge { Store store; @FencedJob(\"purge\") public void run() { store.purge(); } }");
+                "@Service class Purge { Store store; @FencedJob(value = \"purge\", transactions = FencedJob.Transactions.ONE) public void run() { store.purge(); } }");
     }
 
     @ParameterizedTest
@@ -62,7 +62,9 @@ final class UnleasedJobsTest {
 
     @Test
     void anInvalidJobFencesNothing() throws IOException {
-        write("Purge", "@Service class Purge { Store store; @FencedJob(\"\") public void run() { store.purge(); } }");
+        write(
+                "Purge",
+                "@Service class Purge { Store store; @FencedJob(value = \"\", transactions = FencedJob.Transactions.ONE) public void run() { store.purge(); } }");
 
         assertThat(check(false).sites())
                 .extracting(each -> each.site().status())

@@ -10,7 +10,7 @@ public class Reporting {
     @Autowired Reports reports;
     @Autowired Warehouse warehouse;
 
-    @FencedJob(value = "report-#{#id}", transactions = FencedJob.Transactions.EACH)
+    @FencedJob(value = "report-#{#id}", transactions = FencedJob.Transactions.EACH, ifTaken = FencedJob.IfTaken.SKIP)
     public void build(long id) {
         long epoch = CurrentJob.execution().orElseThrow().token().epoch();
         if (reports.setContent(id, "Counting", epoch) == 0) return;

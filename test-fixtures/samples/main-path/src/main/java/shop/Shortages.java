@@ -13,7 +13,7 @@ public class Shortages {
     @Autowired JdbcTemplate jdbc;
 
     @Scheduled(cron = "${shortages.cron:@hourly}")
-    @FencedJob(value = "shortages", transactions = FencedJob.Transactions.EACH, minInterval = "50m")
+    @FencedJob(value = "shortages", transactions = FencedJob.Transactions.EACH)
     @Transactional
     public void run() {
         jdbc.update("DELETE FROM shortage");

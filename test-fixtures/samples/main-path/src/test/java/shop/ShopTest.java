@@ -76,12 +76,12 @@ class ShopTest {
             products.delete("tofu");
             sellTwo();
             jdbc.update("INSERT INTO jobs (id, status, run_at) VALUES (2, 'pending', now())");
-            listShortages();
+            shortages.run();
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(tea()).isEqualTo("null 3"));
         });
 
         List.of("tea", "tofu", "yam").forEach(changes::onChange);
-        listShortages();
+        shortages.run();
 
         assertThat(jdbc.queryForList("SELECT quantity FROM inventory ORDER BY sku", Integer.class)).containsExactly(3, 20);
         assertThat(shortSkus()).containsExactly("tea");
@@ -89,13 +89,13 @@ class ShopTest {
 
     @Test
     void readersSeeTheOldShortagesUntilTheJobCommits() throws SQLException {
-        listShortages();
+        shortages.run();
         products.create("rice", null);
         CompletableFuture<Void> run;
         try (Connection blocker = pool.getConnection(); Statement sql = blocker.createStatement()) {
             blocker.setAutoCommit(false);
             sql.execute("LOCK TABLE inventory");
-            run = CompletableFuture.runAsync(this::listShortages);
+            run = CompletableFuture.runAsync(shortages::run);
             await().atMost(Duration.ofMinutes(1)).until(() -> !jdbc.queryForList(
                     "SELECT pid FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query LIKE 'INSERT INTO shortage%'").isEmpty());
 
@@ -108,12 +108,12 @@ class ShopTest {
     }
 
     @Test
-    void aTimerThatFiresAfterTheRunDoesNotRepeatIt() {
-        listShortages();
+    void aCallAfterARunIsNotSkipped() {
+        shortages.run();
         products.create("rice", null);
         shortages.run();
 
-        assertThat(shortSkus()).containsExactly("tea");
+        assertThat(shortSkus()).containsExactly("rice", "tea");
     }
 
     @Test
@@ -277,12 +277,6 @@ class ShopTest {
 
     private static void onAnotherThread(Runnable action) {
         assertThat(CompletableFuture.runAsync(action)).succeedsWithin(Duration.ofMinutes(1));
-    }
-
-    /** Runs the job as in the next hour, when its interval has passed. */
-    private void listShortages() {
-        jdbc.update("UPDATE fencing_lease SET run_at = now() WHERE id = 'shortages'");
-        shortages.run();
     }
 
     private List<String> shortSkus() {

@@ -74,9 +74,9 @@ final class RefusedBeansTest {
                 NON_JOB private void hidden() WRITES
                 NON_JOB public void created() WRITES
                 NON_JOB @jakarta.annotation.PostConstruct public void atStart() WRITES
-                @FencedJob("first") public void job() WRITES
-                @FencedJob("second") public void jobOnThis() WRITES
-                @FencedJob("third") public void startsTask(Desk bean) throws Exception { bean.task().get(1, TimeUnit.MINUTES); }
+                @FencedJob(value = "first", transactions = FencedJob.Transactions.ONE) public void job() WRITES
+                @FencedJob(value = "second", transactions = FencedJob.Transactions.ONE) public void jobOnThis() WRITES
+                @FencedJob(value = "third", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP) public void startsTask(Desk bean) throws Exception { bean.task().get(1, TimeUnit.MINUTES); }
                 @Async public Future<Object> task() { inTask(); return CompletableFuture.completedFuture(1); }
                 ALLOWED private void inTask() WRITES
             }

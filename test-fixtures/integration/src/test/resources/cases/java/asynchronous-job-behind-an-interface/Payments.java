@@ -20,17 +20,17 @@ class Payments {
     }
 
     static class Recount implements Later {
-        @FencedJob("recount")
+        @FencedJob(value = "recount", transactions = FencedJob.Transactions.ONE)
         public void run() {}
     }
 
     static class Restock implements AllLater {
-        @FencedJob("restock")
+        @FencedJob(value = "restock", transactions = FencedJob.Transactions.ONE)
         public void run() {}
     }
 
     static class Refund implements Now {
-        @FencedJob("refund")
+        @FencedJob(value = "refund", transactions = FencedJob.Transactions.ONE)
         public void run() {}
     }
 

@@ -43,7 +43,7 @@ class Listeners implements MessageListener {
 
     // expect: none
     @SqsListener("returns")
-    @FencedJob(value = "parcel-#{#id}", ifTaken = FencedJob.IfTaken.THROW)
+    @FencedJob(value = "parcel-#{#id}", ifTaken = FencedJob.IfTaken.THROW, transactions = FencedJob.Transactions.ONE)
     public void fenced(long id) {
         jdbc.update("UPDATE parcel SET open = true WHERE id = ?", id);
     }

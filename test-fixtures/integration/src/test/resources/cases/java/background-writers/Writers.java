@@ -86,7 +86,7 @@ class Writers {
             statistics.count();
         }
 
-        @FencedJob("jobs")
+        @FencedJob(value = "jobs", transactions = FencedJob.Transactions.ONE)
         public void withLease() {
             // expect: none
             timer.execute(() -> statistics.count());

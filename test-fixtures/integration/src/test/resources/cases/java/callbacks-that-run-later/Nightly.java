@@ -18,14 +18,14 @@ public class Nightly {
     Observation observation;
     MeterRegistry meters;
 
-    @FencedJob("now")
+    @FencedJob(value = "now", transactions = FencedJob.Transactions.ONE)
     public void now() {
         timer.record(() -> { jdbc.update("UPDATE invoice SET total = 1"); });
         observation.observe(() -> { jdbc.update("UPDATE invoice SET total = 2"); });
         timer.wrap(() -> { jdbc.update("UPDATE invoice SET total = 3"); }).run();
     }
 
-    @FencedJob("later")
+    @FencedJob(value = "later", transactions = FencedJob.Transactions.ONE)
     public void later() {
         // expect: UnfencedWrite
         pool.execute(timer.wrap(() -> { jdbc.update("UPDATE invoice SET total = 4"); }));

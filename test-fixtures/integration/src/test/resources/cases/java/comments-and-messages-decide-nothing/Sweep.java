@@ -28,7 +28,7 @@ public class Sweep {
         labels.clear();
     }
 
-    @FencedJob("publish")
+    @FencedJob(value = "publish", transactions = FencedJob.Transactions.ONE)
     public void publish() {
         events.publishEvent(new Closed());
     }

@@ -10,7 +10,7 @@ class Nightly {
     JdbcTemplate jdbc;
     CompletableFuture<String> later;
 
-    @FencedJob(value = "nightly", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "nightly", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void run(Consumer<String> first) {
         // expect: none
         now(key -> jdbc.update("DELETE FROM parcel"));

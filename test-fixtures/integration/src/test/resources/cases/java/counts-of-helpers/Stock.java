@@ -106,48 +106,48 @@ class Recount {
     Shelf shelf;
 
     // expect: FencedResultIgnored
-    @FencedJob("a") public void drops() { shelves.inJob(); }
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) public void drops() { shelves.inJob(); }
 
     // expect: FencedResultIgnored
     public void dropsWithToken() { shelves.withToken(); }
 
     // expect: FencedResultIgnored
-    @FencedJob("b") public void dropsBehindAnInterface() { shelf.empty(); }
+    @FencedJob(value = "b", transactions = FencedJob.Transactions.ONE) public void dropsBehindAnInterface() { shelf.empty(); }
 
     // expect: UnverifiableEpoch
-    @FencedJob("e") public void dropsOfAGuessedCallee() { bin.empty(); }
+    @FencedJob(value = "e", transactions = FencedJob.Transactions.ONE) public void dropsOfAGuessedCallee() { bin.empty(); }
 
     // expect: none
-    @FencedJob("c") public void tests() { if (!shelf.empty()) throw new IllegalStateException(); }
+    @FencedJob(value = "c", transactions = FencedJob.Transactions.ONE) public void tests() { if (!shelf.empty()) throw new IllegalStateException(); }
 
     // expect: none
     public void dropsAfterAWholeRun() { shelves.wholeRun(); }
 
     // expect: none
-    @FencedJob("f") public void logsTheSizeOfARun() { System.out.println(shelves.allOrNone(5)); }
+    @FencedJob(value = "f", transactions = FencedJob.Transactions.ONE) public void logsTheSizeOfARun() { System.out.println(shelves.allOrNone(5)); }
 
     // expect: FencedResultIgnored
-    @FencedJob("h") public void dropsACountBesideALiteral() { shelves.unlessEmpty(5); }
+    @FencedJob(value = "h", transactions = FencedJob.Transactions.ONE) public void dropsACountBesideALiteral() { shelves.unlessEmpty(5); }
 
     // expect: none
-    @FencedJob("i") public void logsANegativeSize() { System.out.println(shelves.allOrMinusOne(5)); }
-    @FencedJob("j") public void logsAConstantSize() { System.out.println(shelves.allOrConstant(5)); }
+    @FencedJob(value = "i", transactions = FencedJob.Transactions.ONE) public void logsANegativeSize() { System.out.println(shelves.allOrMinusOne(5)); }
+    @FencedJob(value = "j", transactions = FencedJob.Transactions.ONE) public void logsAConstantSize() { System.out.println(shelves.allOrConstant(5)); }
 
     // expect: none
-    @FencedJob("g") public void endsWithAStepThatStops() { shelves.step(); }
+    @FencedJob(value = "g", transactions = FencedJob.Transactions.ONE) public void endsWithAStepThatStops() { shelves.step(); }
 
     // expect: none
-    @FencedJob("k") public void endsWithATransactionThatStops() { shelves.stepInTransaction(); }
+    @FencedJob(value = "k", transactions = FencedJob.Transactions.ONE) public void endsWithATransactionThatStops() { shelves.stepInTransaction(); }
 
     // expect: FencedResultIgnored
-    @FencedJob("l") public void dropsTheCountOfATransaction() { shelves.countInTransaction(); }
+    @FencedJob(value = "l", transactions = FencedJob.Transactions.ONE) public void dropsTheCountOfATransaction() { shelves.countInTransaction(); }
 
     // expect: none
-    @FencedJob("m") public void endsWithAStepBehindAFacade() { shelves.passesOnAStep(); }
+    @FencedJob(value = "m", transactions = FencedJob.Transactions.ONE) public void endsWithAStepBehindAFacade() { shelves.passesOnAStep(); }
 
     // expect: FencedResultIgnored
-    @FencedJob("n") public void dropsATestBehindAFacade() { shelves.passesOnATest(); }
+    @FencedJob(value = "n", transactions = FencedJob.Transactions.ONE) public void dropsATestBehindAFacade() { shelves.passesOnATest(); }
 
     // expect: none
-    @FencedJob("d") public void dropsAnotherNumber() { shelves.size(); }
+    @FencedJob(value = "d", transactions = FencedJob.Transactions.ONE) public void dropsAnotherNumber() { shelves.size(); }
 }

@@ -63,35 +63,35 @@ public class Crates {
     Stamps stamps;
 
     // expect: none
-    @FencedJob("plainInsert")
+    @FencedJob(value = "plainInsert", transactions = FencedJob.Transactions.ONE)
     public void plainInsert() {
         FencingToken token = CurrentJob.execution().orElseThrow().token();
         rows.add(1, token.epoch());
     }
 
     // expect: none
-    @FencedJob("plainInsertOfAService")
+    @FencedJob(value = "plainInsertOfAService", transactions = FencedJob.Transactions.ONE)
     public void plainInsertOfAService() {
         FencingToken token = CurrentJob.execution().orElseThrow().token();
         stamps.add(1, token);
     }
 
     // expect: FencedResultIgnored
-    @FencedJob("upsert")
+    @FencedJob(value = "upsert", transactions = FencedJob.Transactions.ONE)
     public void upsert() {
         FencingToken token = CurrentJob.execution().orElseThrow().token();
         rows.put(1, token.epoch());
     }
 
     // expect: none
-    @FencedJob("implementationThrows")
+    @FencedJob(value = "implementationThrows", transactions = FencedJob.Transactions.ONE)
     public void implementationThrows() {
         FencingToken token = CurrentJob.execution().orElseThrow().token();
         stamps.stampOrThrow(1, token);
     }
 
     // expect: FencedResultIgnored
-    @FencedJob("implementationReturns")
+    @FencedJob(value = "implementationReturns", transactions = FencedJob.Transactions.ONE)
     public void implementationReturns() {
         FencingToken token = CurrentJob.execution().orElseThrow().token();
         stamps.stamp(1, token);

@@ -209,5 +209,5 @@ class Desk {
     }
 
     // expect: InvalidJob
-    @FencedJob("reads") public int writesNothing() { return 1; }
+    @FencedJob(value = "reads", transactions = FencedJob.Transactions.ONE) public int writesNothing() { return 1; }
 }

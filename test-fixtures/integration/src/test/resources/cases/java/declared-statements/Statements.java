@@ -41,7 +41,7 @@ class Statements {
     EntityManager entities;
 
     // expect: none
-    @FencedJob("close")
+    @FencedJob(value = "close", transactions = FencedJob.Transactions.ONE)
     public void fenced() {
         parcels.closeAll();
         rows.reopen();

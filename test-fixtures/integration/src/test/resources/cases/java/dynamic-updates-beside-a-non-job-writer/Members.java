@@ -28,7 +28,7 @@ class ApartService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "apart", reason = "staff") @Transactional
     public void edit(long id, String text, Apart form) { rows.findById(id).orElseThrow().setNote(text); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Apart each : rows.findAll()) each.setTier(2); }
 }
 
@@ -41,7 +41,7 @@ class SavedService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "saved", reason = "staff") @Transactional
     public void edit(long id, String text, Saved form) { Saved row = rows.findById(id).orElseThrow(); row.note = text; rows.save(row); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { rows.findAll().forEach(each -> { each.tier++; rows.save(each); }); }
 }
 
@@ -55,7 +55,7 @@ class HelpedService {
     @NonJobWriter(tables = "helped", reason = "staff") @Transactional
     public void edit(long id, String text, Helped form) { annotate(rows.findById(id).orElseThrow(), text); }
     private void annotate(Helped row, String text) { row.setNote(text); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Helped each : rows.findAll()) each.setTier(2); }
 }
 
@@ -68,7 +68,7 @@ class SqlService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "sql", reason = "staff") @Transactional
     public void edit(long id, String text, Sql form) { jdbc.update("UPDATE sql SET note = ? WHERE id = ?", text, id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Sql each : rows.findAll()) each.setTier(2); }
 }
 
@@ -81,7 +81,7 @@ class JpqlService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "jpql", reason = "staff") @Transactional
     public void edit(long id, String text, Jpql form) { rows.annotate(id, text); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Jpql each : rows.findAll()) each.setTier(2); }
 }
 
@@ -94,7 +94,7 @@ class PlainService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "plain", reason = "staff") @Transactional
     public void edit(long id, String text, Plain form) { rows.findById(id).orElseThrow().setNote(text); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Plain each : rows.findAll()) each.setTier(2); }
 }
 
@@ -107,7 +107,7 @@ class SameService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "same", reason = "staff") @Transactional
     public void edit(long id, String text, Same form) { rows.findById(id).orElseThrow().setTier(1); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Same each : rows.findAll()) each.setTier(2); }
 }
 
@@ -120,7 +120,7 @@ class BothService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "both", reason = "staff") @Transactional
     public void edit(long id, String text, Both form) { rows.findById(id).orElseThrow().demote(text); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Both each : rows.findAll()) each.setTier(2); }
 }
 
@@ -133,7 +133,7 @@ class LaterChangeService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "laterchange", reason = "staff") @Transactional
     public void edit(long id, String text, LaterChange form) { rows.findById(id).orElseThrow().setNote(text); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (LaterChange each : rows.findAll()) { each.setTier(2); each.setNote(""); } }
 }
 
@@ -148,7 +148,7 @@ class SecondWriterService {
     public void edit(long id, String text, SecondWriter form) { rows.findById(id).orElseThrow().setNote(text); }
     @NonJobWriter(tables = "secondwriter", reason = "staff") @Transactional
     public void promote(long id) { rows.findById(id).orElseThrow().tier++; }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (SecondWriter each : rows.findAll()) each.setTier(2); }
 }
 
@@ -161,7 +161,7 @@ class SameInSqlService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "sameinsql", reason = "staff") @Transactional
     public void edit(long id, String text, SameInSql form) { jdbc.update("UPDATE sameinsql SET grade = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (SameInSql each : rows.findAll()) each.setTier(2); }
 }
 
@@ -174,7 +174,7 @@ class SameInJpqlService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "sameinjpql", reason = "staff") @Transactional
     public void edit(long id, String text, SameInJpql form) { rows.promote(id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (SameInJpql each : rows.findAll()) each.setTier(2); }
 }
 
@@ -187,7 +187,7 @@ class CopiedService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "copied", reason = "staff") @Transactional
     public void edit(long id, String text, Copied form) { BeanUtils.copyProperties(form, rows.findById(id).orElseThrow()); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Copied each : rows.findAll()) each.setTier(2); }
 }
 
@@ -200,7 +200,7 @@ class MergedService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "merged", reason = "staff") @Transactional
     public void edit(long id, String text, Merged form) { rows.save(form); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Merged each : rows.findAll()) each.setTier(2); }
 }
 
@@ -213,7 +213,7 @@ class DetachedInRequestService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "detachedinrequest", reason = "staff")
     public void edit(long id, String text, DetachedInRequest form) { DetachedInRequest row = rows.findById(id).orElseThrow(); row.note = text; rows.save(row); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (DetachedInRequest each : rows.findAll()) each.setTier(2); }
 }
 
@@ -239,7 +239,7 @@ class DerivedService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "derived", reason = "staff") @Transactional
     public void edit(long id, String text, Derived form) { rows.findById(id).orElseThrow().setNote(text); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Derived each : rows.findAll()) each.setTier(2); }
 }
 
@@ -253,7 +253,7 @@ class ClearedService {
     @NonJobWriter(tables = "cleared", reason = "staff") @Transactional
     public void edit(long id, String text, Cleared form) { rows.findById(id).orElseThrow().setNote(text); }
     EntityManager entities;
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { Cleared row = rows.findById(1L).orElseThrow(); entities.detach(row); row.setTier(2); rows.save(row); }
 }
 
@@ -266,6 +266,6 @@ class UnknownSqlService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "unknownsql", reason = "staff") @Transactional
     public void edit(long id, String text, UnknownSql form) { jdbc.update("UPDATE unknownsql SET note = ? WHERE id = ?", text, id); jdbc.update(text); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (UnknownSql each : rows.findAll()) each.setTier(2); }
 }

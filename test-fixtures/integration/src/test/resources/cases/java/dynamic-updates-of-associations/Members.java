@@ -26,7 +26,7 @@ class DefaultNameService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "default_name", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { jdbc.update("UPDATE default_name SET tier_id = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (DefaultName each : rows.findAll()) each.tier = null; }
 }
 
@@ -39,7 +39,7 @@ class UnmappedColumnService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "unmapped_column", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { jdbc.update("UPDATE unmapped_column SET fk_grade = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (UnmappedColumn each : rows.findAll()) each.tier = null; }
 }
 
@@ -52,7 +52,7 @@ class OtherAttributeService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "other_attribute", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { jdbc.update("UPDATE other_attribute SET visits = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (OtherAttribute each : rows.findAll()) each.tier = null; }
 }
 
@@ -65,7 +65,7 @@ class OtherSetterService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "other_setter", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { rows.findById(id).orElseThrow().note = ""; }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (OtherSetter each : rows.findAll()) each.tier = null; }
 }
 
@@ -78,7 +78,7 @@ class SameSetterService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "same_setter", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { rows.findById(id).orElseThrow().tier = tier; }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (SameSetter each : rows.findAll()) each.tier = null; }
 }
 
@@ -91,7 +91,7 @@ class NamedJoinService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "named_join", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { jdbc.update("UPDATE named_join SET level = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (NamedJoin each : rows.findAll()) each.tier = null; }
 }
 
@@ -104,7 +104,7 @@ class BesideNamedJoinService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "beside_named_join", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { jdbc.update("UPDATE beside_named_join SET last_login = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (BesideNamedJoin each : rows.findAll()) each.tier = null; }
 }
 
@@ -117,7 +117,7 @@ class InJpqlService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "in_jpql", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { rows.assign(id, tier); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (InJpql each : rows.findAll()) each.tier = null; }
 }
 
@@ -130,7 +130,7 @@ class KeyInJpqlService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "key_in_jpql", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { rows.assign(id, tier); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (KeyInJpql each : rows.findAll()) each.tier = null; }
 }
 
@@ -143,7 +143,7 @@ class ReadOnlyKeyService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "read_only_key", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { jdbc.update("UPDATE read_only_key SET tier_id = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (ReadOnlyKey each : rows.findAll()) each.tier = null; }
 }
 
@@ -156,7 +156,7 @@ class ReadOnlyAssociationService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "read_only_association", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { rows.assign(id, tier); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (ReadOnlyAssociation each : rows.findAll()) each.tierKey = 1L; }
 }
 
@@ -169,7 +169,7 @@ class OtherAssociationService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "other_association", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { rows.assign(id, tier); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (OtherAssociation each : rows.findAll()) each.points++; }
 }
 
@@ -182,7 +182,7 @@ class CamelCaseService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "camel_case", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { jdbc.update("UPDATE camel_case SET last_seen = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (CamelCase each : rows.findAll()) each.seen++; }
 }
 
@@ -195,7 +195,7 @@ class OverriddenService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "overridden", reason = "staff") @Transactional
     public void edit(long id, Tier tier) { jdbc.update("UPDATE overridden SET hits = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (Overridden each : rows.findAll()) each.visits++; }
 }
 
@@ -208,7 +208,7 @@ class TwoAssociationsService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "two_associations", reason = "staff") @Transactional
     public void edit(long id) { jdbc.update("UPDATE two_associations SET sponsor_id = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (TwoAssociations each : rows.findAll()) each.tier = null; }
 }
 
@@ -221,6 +221,6 @@ class BesideReadOnlyService {
     JdbcTemplate jdbc;
     @NonJobWriter(tables = "beside_read_only", reason = "staff") @Transactional
     public void edit(long id) { jdbc.update("UPDATE beside_read_only SET tier_id = 1 WHERE id = ?", id); }
-    @FencedJob("a") @Transactional
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE) @Transactional
     public void regrade() { for (BesideReadOnly each : rows.findAll()) each.visits++; }
 }

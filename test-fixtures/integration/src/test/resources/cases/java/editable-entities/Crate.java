@@ -36,7 +36,7 @@ class CrateJob {
     Crates crates;
     EntityManager entities;
 
-    @FencedJob("crates")
+    @FencedJob(value = "crates", transactions = FencedJob.Transactions.ONE)
     public void run() {
         Crate crate = crates.findById(1L).orElseThrow();
 

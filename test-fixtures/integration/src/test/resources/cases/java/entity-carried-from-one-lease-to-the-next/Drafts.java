@@ -36,37 +36,37 @@ public class Drafts {
         DraftRows drafts;
         ProofRows proofs;
 
-        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.THROW)
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.THROW, transactions = FencedJob.Transactions.ONE)
         public List<Draft> open() {
             return drafts.findByTextIsNull();
         }
 
-        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.THROW)
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.THROW, transactions = FencedJob.Transactions.ONE)
         public String text(long id) {
             return drafts.findById(id).orElseThrow().text;
         }
 
-        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.THROW)
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.THROW, transactions = FencedJob.Transactions.ONE)
         public Proof proof(long id) {
             return proofs.findById(id).orElseThrow();
         }
 
-        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         public void saveAll(List<Draft> changed) {
             drafts.saveAll(changed);
         }
 
-        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         public void replace(long id, String text) {
             drafts.findById(id).orElseThrow().text = text;
         }
 
-        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         public void clear(long id) {
             drafts.findById(id).orElseThrow().text = "";
         }
 
-        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "edit", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         public void approve(Proof proof) {
             proofs.save(proof);
         }

@@ -50,7 +50,7 @@ class Entries {
         middle.direct();
     }
 
-    @FencedJob("fenced")
+    @FencedJob(value = "fenced", transactions = FencedJob.Transactions.ONE)
     public void fenced() {
         middle.direct();
         nightly();

@@ -19,7 +19,7 @@ class Seats {
     JdbcTemplate jdbc;
 
     // expect: none
-    @FencedJob("sweep")
+    @FencedJob(value = "sweep", transactions = FencedJob.Transactions.ONE)
     public void sweep() {
         publisher.publishEvent(new Lapsed());
         publisher.publishEvent(new Sold());

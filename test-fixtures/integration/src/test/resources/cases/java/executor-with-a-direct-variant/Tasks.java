@@ -35,7 +35,7 @@ class Tasks {
     static class Purge {
         JdbcTemplate jdbc;
 
-        @FencedJob("purge")
+        @FencedJob(value = "purge", transactions = FencedJob.Transactions.ONE)
         public void run() {
             jdbc.update("DELETE FROM parcel");
         }

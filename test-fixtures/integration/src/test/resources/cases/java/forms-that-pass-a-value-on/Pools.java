@@ -29,7 +29,7 @@ public class Pools {
     }
 
     // expect: UnfencedWrite
-    @FencedJob("inASwitch")
+    @FencedJob(value = "inASwitch", transactions = FencedJob.Transactions.ONE)
     public void inASwitch() {
         var target = switch (region) {
             case 1 -> jdbc;
@@ -41,7 +41,7 @@ public class Pools {
     }
 
     // expect: none
-    @FencedJob("ownInEveryCase")
+    @FencedJob(value = "ownInEveryCase", transactions = FencedJob.Transactions.ONE)
     public void ownInEveryCase() {
         JdbcTemplate target = switch (region) {
             case 1 -> jdbc;
@@ -51,7 +51,7 @@ public class Pools {
     }
 
     // expect: UnfencedWrite
-    @FencedJob("inALoop")
+    @FencedJob(value = "inALoop", transactions = FencedJob.Transactions.ONE)
     public void inALoop() {
         for (JdbcTemplate target : List.of(jdbc, archive)) {
             target.update("UPDATE crate SET open = false");
@@ -67,14 +67,14 @@ public class Pools {
     }
 
     // expect: UnfencedWrite
-    @FencedJob("inAnArray")
+    @FencedJob(value = "inAnArray", transactions = FencedJob.Transactions.ONE)
     public void inAnArray() {
         JdbcTemplate[] all = {jdbc, archive};
         all[region].update("UPDATE crate SET open = false");
     }
 
     // expect: UnfencedWrite
-    @FencedJob("inAFilledList")
+    @FencedJob(value = "inAFilledList", transactions = FencedJob.Transactions.ONE)
     public void inAFilledList() {
         List<JdbcTemplate> all = new ArrayList<>();
         all.add(archive);
@@ -82,25 +82,25 @@ public class Pools {
     }
 
     // expect: UnfencedWrite
-    @FencedJob("inAMap")
+    @FencedJob(value = "inAMap", transactions = FencedJob.Transactions.ONE)
     public void inAMap() {
         Map.of(1, jdbc, 2, archive).get(region).update("UPDATE crate SET open = false");
     }
 
     // expect: UnfencedWrite
-    @FencedJob("asAFallback")
+    @FencedJob(value = "asAFallback", transactions = FencedJob.Transactions.ONE)
     public void asAFallback() {
         Objects.requireNonNullElse(jdbc, archive).update("UPDATE crate SET open = false");
     }
 
     // expect: UnfencedWrite
-    @FencedJob("asTheFallbackOfAnOptional")
+    @FencedJob(value = "asTheFallbackOfAnOptional", transactions = FencedJob.Transactions.ONE)
     public void asTheFallbackOfAnOptional() {
         Optional.ofNullable(jdbc).orElse(archive).update("UPDATE crate SET open = false");
     }
 
     // expect: UnfencedWrite
-    @FencedJob("checked")
+    @FencedJob(value = "checked", transactions = FencedJob.Transactions.ONE)
     public void checked() {
         client.sql("UPDATE crate SET open = false").update();
     }

@@ -17,7 +17,7 @@ import org.springframework.retry.annotation.Retryable;
 record Reminders(FencedJobs jobs, FencedTransactions transactions, Arbiter arbiter, DataSource pool, Archive archive) {
 
     static class Archive {
-        @FencedJob("archive-#{#parcel}")
+        @FencedJob(value = "archive-#{#parcel}", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP)
         public void archive(long parcel) {}
     }
 

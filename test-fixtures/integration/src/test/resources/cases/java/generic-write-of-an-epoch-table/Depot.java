@@ -26,7 +26,7 @@ public class Depot {
     Crud<Parcel> parcels;
     Crud<Note> notes;
 
-    @FencedJob(value = "depot", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "depot", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void run(Parcel parcel, Note note) {
         // The job does not help, because nothing has checked the row's epoch.
         // expect: UnfencedWrite

@@ -35,42 +35,42 @@ class Tasks {
     Stocks stocks;
     Store store;
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void direct(long id) { jdbc.update("UPDATE stock SET quantity = ? WHERE id = ?", supplier.count(id), id); }
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void inRepository(long id) {
         long quantity = supplier.count(id);
         stocks.set(id, quantity);
     }
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void inHelper(long id) { store.set(id, supplier.count(id)); }
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void ofValue(long id, long old) { store.set(id, supplier.count(old)); }
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void addingValue(long id, long old) { store.set(id, supplier.count(id) + old); }
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void asLimit(long old) {
         jdbc.update("UPDATE stock SET quantity = ? WHERE id < ?", supplier.count(old), old);
     }
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void forAnotherRow(long old) {
         store.set(old, 0);
         store.set(1, supplier.count(old));
     }
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void forAllRows(long old) {
         store.set(old, 0);
         store.setAll(supplier.count(old));
     }
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void storingId(long id) {
         store.set(id, supplier.count(id));
         store.set(0, id);

@@ -38,7 +38,7 @@ class Services {
     }
 
     // expect: none
-    @FencedJob("sweep")
+    @FencedJob(value = "sweep", transactions = FencedJob.Transactions.ONE)
     public void fenced() {
         desk.removeById(1L);
         sweeper.save(new Row());

@@ -29,12 +29,12 @@ record Seasons(FencedJobs jobs, FencedTransactions transactions, JdbcTemplate jd
             jdbc.update("UPDATE league_table SET goals = ? WHERE team = ?", goals, team);
         }
 
-        @FencedJob(value = "table", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "table", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         public void replace(long team, int goals) {
             jdbc.update("UPDATE league_table SET goals = ? WHERE team = ?", goals, team);
         }
 
-        @FencedJob("table-#{#team}")
+        @FencedJob(value = "table-#{#team}", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP)
         public void open(long team) {
             jdbc.update("INSERT INTO league_table (team, goals) VALUES (?, 0)", team);
         }

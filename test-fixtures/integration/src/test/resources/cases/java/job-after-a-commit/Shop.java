@@ -14,21 +14,21 @@ record Saved() {}
 
 @Component
 class Jobs {
-    @FencedJob("plain")
+    @FencedJob(value = "plain", transactions = FencedJob.Transactions.ONE)
     public void plain() {}
 
     // expect: JobInTransaction
-    @FencedJob("listening")
+    @FencedJob(value = "listening", transactions = FencedJob.Transactions.ONE)
     @TransactionalEventListener(Saved.class)
     public void listening() {}
 
-    @FencedJob("suspending")
+    @FencedJob(value = "suspending", transactions = FencedJob.Transactions.ONE)
     @TransactionalEventListener(Saved.class)
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void suspending() {}
 
     @Async
-    @FencedJob("asynchronous")
+    @FencedJob(value = "asynchronous", transactions = FencedJob.Transactions.ONE)
     @TransactionalEventListener(Saved.class)
     public void asynchronous() {}
 }

@@ -6,7 +6,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class Closed implements Runnable {
     // expect: InvalidJob
-    @FencedJob("closed")
+    @FencedJob(value = "closed", transactions = FencedJob.Transactions.ONE)
     @Override
     public void run() {}
 }
@@ -14,14 +14,14 @@ final class Closed implements Runnable {
 @Component
 record Compact() implements Runnable {
     // expect: InvalidJob
-    @FencedJob("compact")
+    @FencedJob(value = "compact", transactions = FencedJob.Transactions.ONE)
     @Override
     public void run() {}
 }
 
 abstract class Base {
     // expect: InvalidJob
-    @FencedJob("inherited")
+    @FencedJob(value = "inherited", transactions = FencedJob.Transactions.ONE)
     public void run() {}
 }
 
@@ -31,7 +31,7 @@ final class Heir extends Base {}
 @Component("final")
 class Open implements Runnable {
     // expect: none
-    @FencedJob("open")
+    @FencedJob(value = "open", transactions = FencedJob.Transactions.ONE)
     @Override
     public void run() {}
 }

@@ -14,7 +14,7 @@ class Skipping {
     }
 
     // expect: LostWork
-    @FencedJob(value = "skipping")
+    @FencedJob(value = "skipping", transactions = FencedJob.Transactions.ONE)
     public void run() {
         System.out.println(id);
     }
@@ -30,7 +30,7 @@ class Waiting {
     }
 
     // expect: none
-    @FencedJob(value = "waiting", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "waiting", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void run() {
         System.out.println(id);
     }
@@ -46,7 +46,7 @@ class Unassigned {
     }
 
     // expect: none
-    @FencedJob(value = "unassigned")
+    @FencedJob(value = "unassigned", transactions = FencedJob.Transactions.ONE)
     public void run() {
         System.out.println(id);
     }
@@ -61,7 +61,7 @@ class Single {
     }
 
     // expect: none
-    @FencedJob(value = "single")
+    @FencedJob(value = "single", transactions = FencedJob.Transactions.ONE)
     public void run() {
         System.out.println(id);
     }

@@ -19,11 +19,11 @@ class Billing {
     Executor executor;
 
     static class Invoices {
-        @FencedJob("invoice-#{#id}")
+        @FencedJob(value = "invoice-#{#id}", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP)
         public void send(long id) {}
 
         @Async
-        @FencedJob("digest")
+        @FencedJob(value = "digest", transactions = FencedJob.Transactions.ONE)
         public void digest() {}
     }
 
@@ -84,7 +84,7 @@ class Billing {
     }
 
     // expect: JobInTransaction
-    @FencedJob("all")
+    @FencedJob(value = "all", transactions = FencedJob.Transactions.ONE)
     public void inJob() {
         invoices.send(1);
     }

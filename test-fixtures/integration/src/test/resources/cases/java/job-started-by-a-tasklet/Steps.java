@@ -19,13 +19,13 @@ import org.springframework.transaction.annotation.Transactional;
 public class Steps {
 
     public static class Labels {
-        @FencedJob("label-#{#id}")
+        @FencedJob(value = "label-#{#id}", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP)
         public void print(long id) {}
 
         @FencedJob(value = "labels", transactions = FencedJob.Transactions.EACH)
         public void printAll() {}
 
-        @FencedJob("sheet")
+        @FencedJob(value = "sheet", transactions = FencedJob.Transactions.ONE)
         @Transactional(propagation = Propagation.REQUIRES_NEW)
         public void printSheet() {}
     }

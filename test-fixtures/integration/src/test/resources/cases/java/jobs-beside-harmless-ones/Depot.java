@@ -20,13 +20,13 @@ abstract class Step {
 }
 
 class Announcing extends Step {
-    @Override @FencedJob("announcing") public void perform() {}
+    @Override @FencedJob(value = "announcing", transactions = FencedJob.Transactions.ONE) public void perform() {}
 }
 
 class Closing extends Step {
     @PersistenceContext EntityManager entities;
 
-    @Override @FencedJob("closing") public void perform() { entities.createNativeQuery("DELETE FROM parcel").executeUpdate(); }
+    @Override @FencedJob(value = "closing", transactions = FencedJob.Transactions.ONE) public void perform() { entities.createNativeQuery("DELETE FROM parcel").executeUpdate(); }
 }
 
 class Archive {
@@ -40,5 +40,5 @@ class Archive {
     }
 
     // expect: UnfencedWrite
-    @FencedJob("archive") public void clear() { entities.createNativeQuery("DELETE FROM parcel").executeUpdate(); }
+    @FencedJob(value = "archive", transactions = FencedJob.Transactions.ONE) public void clear() { entities.createNativeQuery("DELETE FROM parcel").executeUpdate(); }
 }

@@ -31,7 +31,7 @@ class Closing implements Step {
 
     Closing(Steps steps) { steps.register(this); }
 
-    @Override @FencedJob("closing") public void perform() { parcels.close(); }
+    @Override @FencedJob(value = "closing", transactions = FencedJob.Transactions.ONE) public void perform() { parcels.close(); }
 }
 
 @Service
@@ -77,7 +77,7 @@ class Archive {
     @Autowired @Qualifier("archivePool") public void use(DataSource pool) { jdbc.setDataSource(pool); }
 
     // expect: UnfencedWrite
-    @FencedJob("archive") public void clear() { jdbc.update("DELETE FROM parcel"); }
+    @FencedJob(value = "archive", transactions = FencedJob.Transactions.ONE) public void clear() { jdbc.update("DELETE FROM parcel"); }
 }
 
 class Tenants extends AbstractRoutingDataSource {
@@ -93,18 +93,18 @@ class Nightly {
     Counter counter;
 
     // expect: UnfencedWrite
-    @FencedJob("later") public void inheritsAsync() { later.close(); }
+    @FencedJob(value = "later", transactions = FencedJob.Transactions.ONE) public void inheritsAsync() { later.close(); }
 
-    @FencedJob("flush") public void startsCallback() { counter.flushLater(); }
+    @FencedJob(value = "flush", transactions = FencedJob.Transactions.ONE) public void startsCallback() { counter.flushLater(); }
 
     // expect: UnverifiableDatabase
-    @FencedJob("north") public void choosesTenant() {
+    @FencedJob(value = "north", transactions = FencedJob.Transactions.ONE) public void choosesTenant() {
         Tenants.CURRENT.set("north");
         try { parcels.close(); } finally { Tenants.CURRENT.remove(); }
     }
 
     // expect: none
-    @FencedJob("home") public void returnsHome() {
+    @FencedJob(value = "home", transactions = FencedJob.Transactions.ONE) public void returnsHome() {
         Tenants.CURRENT.set("north");
         try { System.out.println("north"); } finally { Tenants.CURRENT.remove(); }
         parcels.close();

@@ -27,8 +27,8 @@ class Estimates {
     Readings readings;
 
     // expect: UnlockedRead
-    @FencedJob("unlocked") public void unlocked() { readings.advance(entities.find(Meter.class, 1L)); }
+    @FencedJob(value = "unlocked", transactions = FencedJob.Transactions.ONE) public void unlocked() { readings.advance(entities.find(Meter.class, 1L)); }
 
     // expect: none
-    @FencedJob("locked") public void locked() { readings.advance(entities.find(Meter.class, 1L, LockModeType.PESSIMISTIC_WRITE)); }
+    @FencedJob(value = "locked", transactions = FencedJob.Transactions.ONE) public void locked() { readings.advance(entities.find(Meter.class, 1L, LockModeType.PESSIMISTIC_WRITE)); }
 }

@@ -60,7 +60,7 @@ class Billing {
     // expect: UnproxiedJob
     int runs;
 
-    @FencedJob("billing")
+    @FencedJob(value = "billing", transactions = FencedJob.Transactions.ONE)
     public void run() {
         runs++;
         this.failures = 0;
@@ -103,7 +103,7 @@ abstract class Timed {
 // expect: UnproxiedJob
 @Component
 class Reminders extends Timed {
-    @FencedJob("reminders")
+    @FencedJob(value = "reminders", transactions = FencedJob.Transactions.ONE)
     public void run() {}
 }
 

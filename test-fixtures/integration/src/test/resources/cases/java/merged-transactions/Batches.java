@@ -48,7 +48,7 @@ public class Batches {
     }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE)
     public void anInjectedTemplate() {
         boolean more;
         do {
@@ -57,19 +57,19 @@ public class Batches {
     }
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void aNewTemplate(List<Long> ids) {
         ids.forEach(id -> new TransactionTemplate(manager).executeWithoutResult(status -> {}));
     }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE)
     public void helpersForTheLoopAndTheTransaction() {
         forEachPage(page -> inTransaction(() -> {}));
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void templatesThatDoNotJoinOrOnlyRead(List<Long> ids) {
         TransactionTemplate local = new TransactionTemplate(manager);
         local.setPropagationBehaviorName("PROPAGATION_REQUIRES_NEW");
@@ -81,7 +81,7 @@ public class Batches {
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void theLoopIsInOneTransactionAnyway(List<Long> ids) {
         template.executeWithoutResult(status -> ids.forEach(id -> inTransaction(() -> {})));
         inTransaction(() -> ids.forEach(id -> inTransaction(() -> {})));

@@ -78,7 +78,7 @@ public class Cleaner {
     Executor executor;
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void aLoop(List<Long> ids) {
         for (long id : ids) {
             uploads.purge(id);
@@ -86,7 +86,7 @@ public class Cleaner {
     }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE)
     public void theConditionOfALoop() {
         while (uploads.purge(100) > 0) {}
     }
@@ -98,19 +98,19 @@ public class Cleaner {
     }
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void inACallee(List<Long> ids) {
         uploads.all(ids);
     }
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void savepoints(List<Long> ids) {
         ids.forEach(uploads::nested);
     }
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void aTransactionalClass(List<Long> ids) {
         ids.forEach(id -> quotas.release(id));
     }
@@ -122,14 +122,14 @@ public class Cleaner {
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     @Transactional
     public void oneTransactionAnyway(List<Long> ids) {
         uploads.all(ids);
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void noneOfTheseIsMerged(List<Long> ids) {
         for (long id : ids) {
             uploads.separate(id);
@@ -144,7 +144,7 @@ public class Cleaner {
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void noTransactionIsRepeated(List<Long> ids, Optional<Long> last) {
         uploads.allAtOnce(ids);
         last.ifPresent(uploads::purge);

@@ -35,7 +35,7 @@ class Crate {
 public class Crates {
     EntityManager entities;
 
-    @FencedJob("fill")
+    @FencedJob(value = "fill", transactions = FencedJob.Transactions.ONE)
     public void run() {
         FencingToken token = CurrentJob.execution().orElseThrow().token();
         byConstructor(token);

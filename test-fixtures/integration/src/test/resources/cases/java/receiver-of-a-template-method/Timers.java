@@ -96,7 +96,7 @@ class Timers {
         Parcels parcels;
         Archive archive;
 
-        @FencedJob("clear")
+        @FencedJob(value = "clear", transactions = FencedJob.Transactions.ONE)
         public void run() {
             // expect: none
             parcels.clear();

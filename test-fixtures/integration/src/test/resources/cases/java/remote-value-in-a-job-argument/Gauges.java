@@ -37,13 +37,13 @@ public class Gauges {
         JdbcTemplate jdbc;
         Client client;
 
-        @FencedJob(value = "gauges", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "gauges", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         public void put(String station, int degrees) {
             jdbc.update("UPDATE station SET degrees = ? WHERE code = ?", degrees, station);
         }
 
         // expect: none
-        @FencedJob(value = "gauges", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "gauges", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         public void refresh(String station) {
             jdbc.update("UPDATE station SET degrees = ? WHERE code = ?", client.degrees(station), station);
         }

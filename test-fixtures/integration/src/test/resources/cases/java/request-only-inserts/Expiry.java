@@ -90,23 +90,23 @@ class Expiry {
     Permits permits;
 
     // expect: none
-    @FencedJob("hold") public void hold() { holds.findById(1L).orElseThrow().state = 1; }
+    @FencedJob(value = "hold", transactions = FencedJob.Transactions.ONE) public void hold() { holds.findById(1L).orElseThrow().state = 1; }
 
     // expect: none
-    @FencedJob("ticket") public void ticket() { tickets.findById(1L).orElseThrow().state = 1; }
+    @FencedJob(value = "ticket", transactions = FencedJob.Transactions.ONE) public void ticket() { tickets.findById(1L).orElseThrow().state = 1; }
 
     // expect: none
-    @FencedJob("posting") public void posting() { postings.findById(1L).orElseThrow().state = 1; }
+    @FencedJob(value = "posting", transactions = FencedJob.Transactions.ONE) public void posting() { postings.findById(1L).orElseThrow().state = 1; }
 
     // expect: UnlockedRead
-    @FencedJob("offer") public void offer() { offers.findById(1L).orElseThrow().state = 1; }
+    @FencedJob(value = "offer", transactions = FencedJob.Transactions.ONE) public void offer() { offers.findById(1L).orElseThrow().state = 1; }
 
     // expect: UnlockedRead
-    @FencedJob("quote") public void quote() { quotes.findById(1L).orElseThrow().state = 1; }
+    @FencedJob(value = "quote", transactions = FencedJob.Transactions.ONE) public void quote() { quotes.findById(1L).orElseThrow().state = 1; }
 
     // expect: UnlockedRead
-    @FencedJob("refund") public void refund() { refunds.findById(1L).orElseThrow().state = 1; }
+    @FencedJob(value = "refund", transactions = FencedJob.Transactions.ONE) public void refund() { refunds.findById(1L).orElseThrow().state = 1; }
 
     // expect: UnlockedRead
-    @FencedJob("permit") public void permit() { permits.findById(1L).orElseThrow().state = 1; }
+    @FencedJob(value = "permit", transactions = FencedJob.Transactions.ONE) public void permit() { permits.findById(1L).orElseThrow().state = 1; }
 }

@@ -87,7 +87,7 @@ class Jobs {
     List<JpaRepository<?, Long>> injected;
     boolean flag;
 
-    @FencedJob("fenced")
+    @FencedJob(value = "fenced", transactions = FencedJob.Transactions.ONE)
     public void fenced() {
         derived.status(List.of(1L));
         derived.purge(System.getenv("TABLE"));

@@ -23,7 +23,7 @@ class Threads {
     ApplicationEventPublisher events;
 
     // expect: none
-    @FencedJob("carried")
+    @FencedJob(value = "carried", transactions = FencedJob.Transactions.ONE)
     public void carried() throws Exception {
         pool.submit(CurrentJob.carry(() -> dao.close())).get();
         Runnable task = desk::close;
@@ -41,7 +41,7 @@ class Threads {
         dao.close();
     }
 
-    @FencedJob("left")
+    @FencedJob(value = "left", transactions = FencedJob.Transactions.ONE)
     public void left() {
         // expect: UnfencedWrite
         pool.execute(() -> dao.close());
@@ -98,7 +98,7 @@ class Threads {
             task.run();
         }
 
-        @FencedJob(value = "any", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "any", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         public void asJob(Runnable task) {
             task.run();
         }

@@ -71,25 +71,25 @@ public class Menus {
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void anInheritedVersion(long id) {
         entities.find(Dish.class, id).portions += 10;
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void theWriterOnlyInserts(long id) {
         entities.find(Wish.class, id).done = true;
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void noOtherWriter(long id) {
         entities.find(Total.class, id).meals++;
     }
 
     // expect: UnlockedRead
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void theWriterUsesSql(long id) {
         entities.find(Tray.class, id).uses--;
     }

@@ -64,14 +64,14 @@ public class Wallets {
     FencedJobs jobs;
 
     // expect: UnlockedRead
-    @FencedJob("a")
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE)
     public void throughADomainMethod() {
         rows.findAll().forEach(wallet -> wallet.add(1));
     }
 
     // One finding stands for all changes in the method.
     // expect: UnlockedRead
-    @FencedJob("a")
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE)
     public void severalFields() {
         for (Wallet wallet : rows.findMarked()) {
             wallet.cents = 0;
@@ -91,7 +91,7 @@ public class Wallets {
         CompletableFuture.runAsync(CurrentJob.carry(task), executor).join();
     }
 
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void inAHelper(long id) {
         top(id);
     }
@@ -102,7 +102,7 @@ public class Wallets {
     }
 
     // expect: UnlockedRead
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void anotherRowIsLocked(long id) {
         rows.findLockedById(id).orElseThrow().add(-1);
         rows.findById(id + 1).orElseThrow().add(1);
@@ -110,7 +110,7 @@ public class Wallets {
 
     // The lock comes after the read, and does not load the row again.
     // expect: UnlockedRead
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void lockedTooLate(long id) {
         Wallet wallet = entities.find(Wallet.class, id);
         entities.lock(wallet, LockModeType.PESSIMISTIC_WRITE);
@@ -118,7 +118,7 @@ public class Wallets {
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void locked(long id) {
         locking(id).add(1);
         rows.findFree().forEach(wallet -> wallet.add(1));
@@ -130,7 +130,7 @@ public class Wallets {
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE)
     public void lockedByAQuery() {
         entities.createQuery("select w from Wallet w", Wallet.class)
                 .setLockMode(LockModeType.PESSIMISTIC_WRITE)
@@ -143,7 +143,7 @@ public class Wallets {
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void refreshedUnderALock(long id) {
         Wallet wallet = entities.find(Wallet.class, id);
         entities.refresh(wallet, LockModeType.PESSIMISTIC_WRITE);
@@ -151,7 +151,7 @@ public class Wallets {
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE)
     @Transactional(isolation = Isolation.SERIALIZABLE)
     public void serializable() {
         rows.findAll().forEach(wallet -> wallet.add(1));
@@ -163,7 +163,7 @@ public class Wallets {
     }
 
     // expect: none
-    @FencedJob("a")
+    @FencedJob(value = "a", transactions = FencedJob.Transactions.ONE)
     public void aNewEntity() {
         Wallet wallet = rows.save(new Wallet());
         wallet.add(1);

@@ -95,7 +95,7 @@ class Nightly {
     Routes routes;
 
     // expect: none
-    @FencedJob("nightly")
+    @FencedJob(value = "nightly", transactions = FencedJob.Transactions.ONE)
     public void run() {
         parcels.save(new Parcel(1));
         customers.delete(1);

@@ -57,7 +57,7 @@ class Steps {
         Report report;
 
         // expect: none
-        @FencedJob("steps")
+        @FencedJob(value = "steps", transactions = FencedJob.Transactions.ONE)
         public void run() {
             greeting.run("all");
             recount.run(1);

@@ -34,7 +34,7 @@ class Listeners(private val parcels: Parcels, private val jdbc: JdbcTemplate) : 
 
     // expect: none
     @SqsListener("returns")
-    @FencedJob(value = "parcel-#{#id}", ifTaken = FencedJob.IfTaken.THROW)
+    @FencedJob(value = "parcel-#{#id}", ifTaken = FencedJob.IfTaken.THROW, transactions = FencedJob.Transactions.ONE)
     fun fenced(id: Long) {
         jdbc.update("UPDATE parcel SET open = true WHERE id = ?", id)
     }

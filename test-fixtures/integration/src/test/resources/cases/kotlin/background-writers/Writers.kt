@@ -73,7 +73,7 @@ class Jobs(private val statistics: Statistics, private val jdbc: JdbcTemplate, p
     @Scheduled(fixedDelay = 1000)
     fun withoutLease() = statistics.count()
 
-    @FencedJob("jobs")
+    @FencedJob("jobs", transactions = FencedJob.Transactions.ONE)
     fun withLease() {
         // expect: none
         timer.execute { statistics.count() }

@@ -11,7 +11,7 @@ private infix fun <T> ((T) -> Unit).then(next: (T) -> Unit): (T) -> Unit = {
 }
 
 open class Nightly(private val jdbc: JdbcTemplate, private val later: CompletableFuture<String>) {
-    @FencedJob("nightly", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob("nightly", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     open fun run(first: Consumer<String>) {
         // expect: none
         now { jdbc.update("DELETE FROM parcel") }

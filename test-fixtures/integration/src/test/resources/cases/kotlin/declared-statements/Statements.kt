@@ -41,7 +41,7 @@ class Sql {
 @Service
 class Statements(private val parcels: Parcels, private val rows: Rows, private val entities: EntityManager) {
     // expect: none
-    @FencedJob("close")
+    @FencedJob("close", transactions = FencedJob.Transactions.ONE)
     fun fenced() {
         parcels.closeAll()
         with(rows) {

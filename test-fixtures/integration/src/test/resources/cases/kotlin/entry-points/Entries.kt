@@ -51,7 +51,7 @@ class Entries(
     @PostMapping("/close")
     fun undeclared() = middle.direct()
 
-    @FencedJob("fenced")
+    @FencedJob("fenced", transactions = FencedJob.Transactions.ONE)
     fun fenced() {
         middle.direct()
         nightly()

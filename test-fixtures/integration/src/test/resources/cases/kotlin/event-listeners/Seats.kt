@@ -18,7 +18,7 @@ class Seats(private val publisher: ApplicationEventPublisher, private val jdbc: 
     class Sold
 
     // expect: none
-    @FencedJob("sweep")
+    @FencedJob("sweep", transactions = FencedJob.Transactions.ONE)
     fun sweep() {
         publisher.publishEvent(Lapsed)
         publisher.publishEvent(Sold())

@@ -21,7 +21,7 @@ class Pooled(private val pool: Executor) : Runner {
 }
 
 open class Purge(private val jdbc: JdbcTemplate) {
-    @FencedJob("purge")
+    @FencedJob("purge", transactions = FencedJob.Transactions.ONE)
     open fun run() {
         jdbc.update("DELETE FROM parcel")
     }

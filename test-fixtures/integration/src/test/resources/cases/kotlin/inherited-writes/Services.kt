@@ -34,7 +34,7 @@ class Services(private val desk: Desk, private val sweeper: Sweeper) {
     }
 
     // expect: none
-    @FencedJob("sweep")
+    @FencedJob("sweep", transactions = FencedJob.Transactions.ONE)
     fun fenced() {
         desk.removeById(1L)
         sweeper.save(Row())

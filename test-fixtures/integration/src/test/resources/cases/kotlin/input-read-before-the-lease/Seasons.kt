@@ -31,12 +31,12 @@ class Seasons(
             jdbc.update("UPDATE league_table SET goals = ? WHERE team = ?", goals, team)
         }
 
-        @FencedJob(value = "table", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "table", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         fun replace(team: Long, goals: Int) {
             jdbc.update("UPDATE league_table SET goals = ? WHERE team = ?", goals, team)
         }
 
-        @FencedJob("table-#{#team}")
+        @FencedJob("table-#{#team}", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP)
         fun open(team: Long) {
             jdbc.update("INSERT INTO league_table (team, goals) VALUES (?, 0)", team)
         }

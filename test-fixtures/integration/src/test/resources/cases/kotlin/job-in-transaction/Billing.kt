@@ -12,11 +12,11 @@ import org.springframework.transaction.support.TransactionTemplate
 
 @Component
 class Invoices {
-    @FencedJob("invoice-#{#id}")
+    @FencedJob("invoice-#{#id}", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP)
     fun send(id: Long) {}
 
     @Async
-    @FencedJob("digest")
+    @FencedJob("digest", transactions = FencedJob.Transactions.ONE)
     fun digest() {}
 }
 
@@ -76,7 +76,7 @@ class Billing(
     }
 
     // expect: JobInTransaction
-    @FencedJob("all")
+    @FencedJob("all", transactions = FencedJob.Transactions.ONE)
     fun inJob() = invoices.send(1)
 }
 

@@ -25,7 +25,7 @@ interface Step {
 class Closing(private val parcels: Parcels, steps: Steps) : Step {
     init { steps.register(this) }
 
-    @FencedJob("closing") override fun perform() = parcels.close()
+    @FencedJob("closing", transactions = FencedJob.Transactions.ONE) override fun perform() = parcels.close()
 }
 
 @Service
@@ -65,7 +65,7 @@ class Archive {
     @Autowired @Qualifier("archivePool") fun use(pool: DataSource) { jdbc.dataSource = pool }
 
     // expect: UnfencedWrite
-    @FencedJob("archive") fun clear() { jdbc.update("DELETE FROM parcel") }
+    @FencedJob("archive", transactions = FencedJob.Transactions.ONE) fun clear() { jdbc.update("DELETE FROM parcel") }
 }
 
 class Tenants : AbstractRoutingDataSource() {
@@ -79,18 +79,18 @@ class Tenants : AbstractRoutingDataSource() {
 @Service
 class Nightly(private val parcels: Parcels, private val later: Later, private val counter: Counter) {
     // expect: UnfencedWrite
-    @FencedJob("later") fun inheritsAsync() = later.close()
+    @FencedJob("later", transactions = FencedJob.Transactions.ONE) fun inheritsAsync() = later.close()
 
-    @FencedJob("flush") fun startsCallback() = counter.flushLater()
+    @FencedJob("flush", transactions = FencedJob.Transactions.ONE) fun startsCallback() = counter.flushLater()
 
     // expect: UnverifiableDatabase
-    @FencedJob("north") fun choosesTenant() {
+    @FencedJob("north", transactions = FencedJob.Transactions.ONE) fun choosesTenant() {
         Tenants.current.set("north")
         try { parcels.close() } finally { Tenants.current.remove() }
     }
 
     // expect: none
-    @FencedJob("home") fun returnsHome() {
+    @FencedJob("home", transactions = FencedJob.Transactions.ONE) fun returnsHome() {
         Tenants.current.set("north")
         try { println("north") } finally { Tenants.current.remove() }
         parcels.close()

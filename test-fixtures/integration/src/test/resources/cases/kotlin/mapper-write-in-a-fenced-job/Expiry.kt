@@ -11,7 +11,7 @@ interface Parcels : BaseMapper<Parcel>
 
 // The mapper is injected by mybatis-spring, so it joins the thread's transaction.
 open class Expiry(private val parcels: Parcels) {
-    @FencedJob("expiry")
+    @FencedJob("expiry", transactions = FencedJob.Transactions.ONE)
     open fun run() {
         // expect: none
         parcels.deleteById(1L)

@@ -34,7 +34,7 @@ class Batches(
     }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob("a", transactions = FencedJob.Transactions.ONE)
     fun anInjectedTemplate() {
         do {
             val more = template.execute { false }!!
@@ -42,15 +42,15 @@ class Batches(
     }
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     fun aNewTemplate(ids: List<Long>) = ids.forEach { TransactionTemplate(manager).executeWithoutResult {} }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob("a", transactions = FencedJob.Transactions.ONE)
     fun helpersForTheLoopAndTheTransaction() = forEachPage { inTransaction {} }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     fun templatesThatDoNotJoinOrOnlyRead(ids: List<Long>) {
         val local = TransactionTemplate(manager).also { it.setPropagationBehaviorName("PROPAGATION_REQUIRES_NEW") }
         for (id in ids) {
@@ -61,7 +61,7 @@ class Batches(
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     fun theLoopIsInOneTransactionAnyway(ids: List<Long>) {
         template.executeWithoutResult { ids.forEach { inTransaction {} } }
         inTransaction { ids.forEach { inTransaction {} } }

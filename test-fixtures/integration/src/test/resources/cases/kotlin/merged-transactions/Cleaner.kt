@@ -60,7 +60,7 @@ class Quotas {
 class Cleaner(private val uploads: Uploads, private val quotas: Quotas, private val executor: Executor) {
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     fun aLoop(ids: List<Long>) {
         for (id in ids) {
             uploads.purge(id)
@@ -68,7 +68,7 @@ class Cleaner(private val uploads: Uploads, private val quotas: Quotas, private 
     }
 
     // expect: MergedTransactions
-    @FencedJob("a")
+    @FencedJob("a", transactions = FencedJob.Transactions.ONE)
     fun theConditionOfALoop() {
         while (uploads.purge(100) > 0) {}
     }
@@ -80,15 +80,15 @@ class Cleaner(private val uploads: Uploads, private val quotas: Quotas, private 
     }
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     fun inACallee(ids: List<Long>) = uploads.all(ids)
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     fun savepoints(ids: List<Long>) = ids.forEach(uploads::nested)
 
     // expect: MergedTransactions
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     fun aTransactionalClass(ids: List<Long>) = ids.forEach { quotas.release(it) }
 
     // expect: none
@@ -96,12 +96,12 @@ class Cleaner(private val uploads: Uploads, private val quotas: Quotas, private 
     fun each(ids: List<Long>) = uploads.all(ids)
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     @Transactional
     fun oneTransactionAnyway(ids: List<Long>) = uploads.all(ids)
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     fun noneOfTheseIsMerged(ids: List<Long>) {
         for (id in ids) {
             with(uploads) {
@@ -118,7 +118,7 @@ class Cleaner(private val uploads: Uploads, private val quotas: Quotas, private 
     }
 
     // expect: none
-    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "a", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     fun noTransactionIsRepeated(ids: List<Long>, last: Long?) {
         uploads.allAtOnce(ids)
         last?.let(uploads::purge)

@@ -13,7 +13,7 @@ data class Overdue(val id: Long)
 open class Bonus(private val events: ApplicationEventPublisher, private val desk: Desk) {
     // The listener is @Async, REQUIRES_NEW and a @TransactionalEventListener, by meta-annotations.
     // expect: UnfencedWrite
-    @FencedJob("due")
+    @FencedJob("due", transactions = FencedJob.Transactions.ONE)
     open fun findDue() = events.publishEvent(Due(id = 1))
 
     @ApplicationModuleListener
@@ -21,7 +21,7 @@ open class Bonus(private val events: ApplicationEventPublisher, private val desk
 
     // The same, spelt out.
     // expect: UnfencedWrite
-    @FencedJob("overdue")
+    @FencedJob("overdue", transactions = FencedJob.Transactions.ONE)
     open fun findOverdue() = listOf(1L).map(::Overdue).forEach(events::publishEvent)
 
     @Async

@@ -20,7 +20,7 @@ interface Books {
 class Nightly(private val books: Books) {
 
     // expect: none
-    @FencedJob("shelving")
+    @FencedJob("shelving", transactions = FencedJob.Transactions.ONE)
     fun run() {
         books.shelveReturned()
     }

@@ -64,7 +64,7 @@ class Parcels(jdbc: JdbcTemplate) : Store(jdbc)
 class Archive(jdbc: JdbcTemplate, @Qualifier("archive") override val template: JdbcTemplate) : Store(jdbc)
 
 open class Job(private val parcels: Parcels, private val archive: Archive) {
-    @FencedJob("clear")
+    @FencedJob("clear", transactions = FencedJob.Transactions.ONE)
     open fun run() {
         // expect: none
         parcels.clear()

@@ -25,7 +25,7 @@ class Threads(
     class Closed
 
     // expect: none
-    @FencedJob("carried")
+    @FencedJob("carried", transactions = FencedJob.Transactions.ONE)
     fun carried() {
         pool.submit(CurrentJob.carry { dao.close() }).get()
         val task = Runnable(desk::close)
@@ -41,7 +41,7 @@ class Threads(
     @TransactionalEventListener
     fun afterCommit(event: Closed) = dao.close()
 
-    @FencedJob("left")
+    @FencedJob("left", transactions = FencedJob.Transactions.ONE)
     fun left() {
         // expect: UnfencedWrite
         pool.execute { dao.close() }
@@ -90,7 +90,7 @@ class Threads(
         @Transactional(propagation = Propagation.REQUIRES_NEW)
         fun apart(task: () -> Unit) = task()
 
-        @FencedJob(value = "any", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "any", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         fun asJob(task: () -> Unit) = task()
 
         @Async

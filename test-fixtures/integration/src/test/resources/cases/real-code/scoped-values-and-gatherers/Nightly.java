@@ -14,40 +14,40 @@ public class Nightly {
     Executor executor;
     List<Integer> ids;
 
-    @FencedJob("run")
+    @FencedJob(value = "run", transactions = FencedJob.Transactions.ONE)
     public void run() {
         ScopedValue.where(TENANT, "north").run(() -> jdbc.update("UPDATE account SET balance = 0"));
     }
 
-    @FencedJob("call")
+    @FencedJob(value = "call", transactions = FencedJob.Transactions.ONE)
     public void call() {
         ScopedValue.where(TENANT, "north").where(TENANT, "south").call(() -> jdbc.update("UPDATE account SET balance = 0"));
     }
 
-    @FencedJob("carrier")
+    @FencedJob(value = "carrier", transactions = FencedJob.Transactions.ONE)
     public void carrier() {
         ScopedValue.Carrier north = ScopedValue.where(TENANT, "north");
         north.run(() -> jdbc.update("UPDATE account SET balance = 0"));
     }
 
     // expect: UnfencedWrite
-    @FencedJob("onExecutor")
+    @FencedJob(value = "onExecutor", transactions = FencedJob.Transactions.ONE)
     public void onExecutor() {
         executor.execute(() -> ScopedValue.where(TENANT, "north").run(() -> jdbc.update("UPDATE account SET balance = 0")));
     }
 
-    @FencedJob("fold")
+    @FencedJob(value = "fold", transactions = FencedJob.Transactions.ONE)
     public void fold() {
         ids.stream().gather(Gatherers.fold(() -> 0, (sum, id) -> sum + jdbc.update("UPDATE account SET balance = 0"))).toList();
     }
 
-    @FencedJob("scan")
+    @FencedJob(value = "scan", transactions = FencedJob.Transactions.ONE)
     public void scan() {
         var sums = Gatherers.scan(() -> 0, (sum, id) -> sum + jdbc.update("UPDATE account SET balance = 0"));
         ids.stream().gather(sums).toList();
     }
 
-    @FencedJob("own")
+    @FencedJob(value = "own", transactions = FencedJob.Transactions.ONE)
     public void own() {
         ids.stream().gather(Gatherer.of((state, id, next) -> next.push(jdbc.update("UPDATE account SET balance = 0")))).toList();
     }
@@ -58,26 +58,26 @@ public class Nightly {
     }
 
     // expect: UnfencedWrite
-    @FencedJob("parallel")
+    @FencedJob(value = "parallel", transactions = FencedJob.Transactions.ONE)
     public void parallel() {
         ids.parallelStream().gather(Gatherers.fold(() -> 0, (sum, id) -> sum + jdbc.update("UPDATE account SET balance = 0"))).toList();
     }
 
     // expect: UnfencedWrite
-    @FencedJob("parallelLater")
+    @FencedJob(value = "parallelLater", transactions = FencedJob.Transactions.ONE)
     public void parallelLater() {
         ids.stream().gather(Gatherers.fold(() -> 0, (sum, id) -> sum + jdbc.update("UPDATE account SET balance = 0"))).parallel().toList();
     }
 
     // expect: UnfencedWrite
-    @FencedJob("parallelFromVariable")
+    @FencedJob(value = "parallelFromVariable", transactions = FencedJob.Transactions.ONE)
     public void parallelFromVariable() {
         var sums = Gatherers.fold(() -> 0, (sum, id) -> sum + jdbc.update("UPDATE account SET balance = 0"));
         ids.parallelStream().gather(sums).toList();
     }
 
     // expect: UnfencedWrite
-    @FencedJob("concurrent")
+    @FencedJob(value = "concurrent", transactions = FencedJob.Transactions.ONE)
     public void concurrent() {
         ids.stream().gather(Gatherers.mapConcurrent(2, id -> jdbc.update("UPDATE account SET balance = 0"))).toList();
     }

@@ -11,12 +11,12 @@ public class Reminders implements Runnable {
     Reminders created;
 
     @Override
-    @FencedJob("reminders")
+    @FencedJob(value = "reminders", transactions = FencedJob.Transactions.ONE)
     public void run() {
         tickets.deleteAll();
     }
 
-    @FencedJob("report")
+    @FencedJob(value = "report", transactions = FencedJob.Transactions.ONE)
     public void report() {}
 
     // expect: none
@@ -78,7 +78,7 @@ public class Reminders implements Runnable {
 
     // The writes are fenced, but by another lease.
     // expect: UnproxiedJob
-    @FencedJob("all")
+    @FencedJob(value = "all", transactions = FencedJob.Transactions.ONE)
     public void fromAnotherJob() {
         run();
     }

@@ -41,7 +41,7 @@ public class Sweeper {
 
         // The annotation on the class does not apply to a job.
         // expect: none
-        @FencedJob("tidy")
+        @FencedJob(value = "tidy", transactions = FencedJob.Transactions.ONE)
         public void tidy() {
             removeAll();
         }
@@ -53,7 +53,7 @@ public class Sweeper {
 
     // expect: none
     @Scheduled(cron = "@hourly")
-    @FencedJob(value = "sweep", minInterval = "5m")
+    @FencedJob(value = "sweep", minInterval = "5m", transactions = FencedJob.Transactions.ONE)
     public void sweep() {
         tickets.findAll().forEach(Ticket::close);
         tickets.save(new Ticket());
@@ -69,47 +69,47 @@ public class Sweeper {
     // expect: none
     @Async
     @Transactional(propagation = Propagation.REQUIRES_NEW)
-    @FencedJob("close-#{#id}")
+    @FencedJob(value = "close-#{#id}", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP)
     public void close(long id) {
         tickets.findById(id).orElseThrow().close();
     }
 
     // expect: UnfencedWrite
-    @FencedJob("later")
+    @FencedJob(value = "later", transactions = FencedJob.Transactions.ONE)
     public void onAnotherThread() {
         executor.execute(() -> tickets.deleteAll());
     }
 
     // expect: none
-    @FencedJob("edit")
+    @FencedJob(value = "edit", transactions = FencedJob.Transactions.ONE)
     public void throughTheForm() {
         editor.close(1);
     }
 
     // expect: InvalidAllowance
-    @FencedJob("both")
+    @FencedJob(value = "both", transactions = FencedJob.Transactions.ONE)
     @NonJobWriter(tables = "ticket", reason = "also a form")
     public void both() {
         tickets.deleteAll();
     }
 
     // expect: UnproxiedJob, UnfencedWrite
-    @FencedJob("final")
+    @FencedJob(value = "final", transactions = FencedJob.Transactions.ONE)
     public final void isFinal() {
         tickets.deleteAll();
     }
 
     // expect: UnproxiedJob
-    @FencedJob("private")
+    @FencedJob(value = "private", transactions = FencedJob.Transactions.ONE)
     private void isPrivate() {}
 
     // expect: UnproxiedJob
-    @FencedJob("static")
+    @FencedJob(value = "static", transactions = FencedJob.Transactions.ONE)
     public static void isStatic() {}
 
     record InRecord() {
         // expect: UnproxiedJob
-        @FencedJob("record")
+        @FencedJob(value = "record", transactions = FencedJob.Transactions.ONE)
         public void run() {}
     }
 }

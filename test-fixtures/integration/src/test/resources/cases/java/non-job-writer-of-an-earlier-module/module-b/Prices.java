@@ -9,7 +9,7 @@ public class Prices {
 
     // The update writes every column, so it also restores the old holder.
     // expect: UnlockedRead
-    @FencedJob(value = "prices", ifTaken = FencedJob.IfTaken.WAIT)
+    @FencedJob(value = "prices", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
     public void raise(long id) {
         entities.find(Seat.class, id).price++;
     }

@@ -47,7 +47,7 @@ abstract class Template {
 }
 
 abstract class FencedTemplate {
-    @FencedJob("template")
+    @FencedJob(value = "template", transactions = FencedJob.Transactions.ONE)
     public void run() {
         step();
     }

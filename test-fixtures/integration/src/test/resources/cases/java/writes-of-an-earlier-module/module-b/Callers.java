@@ -9,7 +9,7 @@ class Callers {
     Counter counter;
 
     // expect: none
-    @FencedJob("close")
+    @FencedJob(value = "close", transactions = FencedJob.Transactions.ONE)
     public void fenced() {
         dao.close(1);
         rows.purge();

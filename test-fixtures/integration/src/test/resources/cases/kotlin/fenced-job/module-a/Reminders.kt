@@ -12,10 +12,10 @@ class Reminders : Runnable {
     lateinit var injected: Reminders
     private lateinit var created: Reminders
 
-    @FencedJob("reminders")
+    @FencedJob("reminders", transactions = FencedJob.Transactions.ONE)
     override fun run() = tickets.deleteAll()
 
-    @FencedJob("report")
+    @FencedJob("report", transactions = FencedJob.Transactions.ONE)
     fun report() {}
 
     // expect: none
@@ -61,6 +61,6 @@ class Reminders : Runnable {
 
     // The writes are fenced, but by another lease.
     // expect: UnproxiedJob
-    @FencedJob("all")
+    @FencedJob("all", transactions = FencedJob.Transactions.ONE)
     fun fromAnotherJob() = run()
 }

@@ -37,7 +37,7 @@ class Sweeper {
 
         // The annotation on the class does not apply to a job.
         // expect: none
-        @FencedJob("tidy")
+        @FencedJob("tidy", transactions = FencedJob.Transactions.ONE)
         fun tidy() = removeAll()
 
         private fun removeAll() = tickets.deleteAll()
@@ -45,7 +45,7 @@ class Sweeper {
 
     // expect: none
     @Scheduled(cron = "@hourly")
-    @FencedJob(value = "sweep", minInterval = "5m")
+    @FencedJob(value = "sweep", minInterval = "5m", transactions = FencedJob.Transactions.ONE)
     fun sweep() {
         tickets.findAll().forEach(Ticket::close)
         tickets.save(Ticket())
@@ -61,42 +61,42 @@ class Sweeper {
     // expect: none
     @Async
     @Transactional(propagation = Propagation.REQUIRES_NEW)
-    @FencedJob("close-#{#id}")
+    @FencedJob("close-#{#id}", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP)
     fun close(id: Long) = tickets.findById(id).orElseThrow().close()
 
     // expect: UnfencedWrite
-    @FencedJob("later")
+    @FencedJob("later", transactions = FencedJob.Transactions.ONE)
     fun onAnotherThread() = executor.execute { tickets.deleteAll() }
 
     // expect: none
-    @FencedJob("edit")
+    @FencedJob("edit", transactions = FencedJob.Transactions.ONE)
     fun throughTheForm() = editor.close(1)
 
     // expect: InvalidAllowance
-    @FencedJob("both")
+    @FencedJob("both", transactions = FencedJob.Transactions.ONE)
     @NonJobWriter(tables = ["ticket"], reason = "also a form")
     fun both() = tickets.deleteAll()
 
     // expect: UnproxiedJob, UnfencedWrite
-    @FencedJob("final")
+    @FencedJob("final", transactions = FencedJob.Transactions.ONE)
     final fun isFinal() {
         tickets.deleteAll()
     }
 
     // expect: UnproxiedJob
-    @FencedJob("private")
+    @FencedJob("private", transactions = FencedJob.Transactions.ONE)
     private fun isPrivate() {}
 
     companion object {
         // expect: UnproxiedJob
         @JvmStatic
-        @FencedJob("static")
+        @FencedJob("static", transactions = FencedJob.Transactions.ONE)
         fun isStatic() {}
     }
 
     data class InDataClass(val name: String) {
         // expect: UnproxiedJob
-        @FencedJob("record")
+        @FencedJob("record", transactions = FencedJob.Transactions.ONE)
         fun run() {}
     }
 }

@@ -36,7 +36,7 @@ abstract class Template {
 }
 
 abstract class FencedTemplate {
-    @FencedJob("template")
+    @FencedJob("template", transactions = FencedJob.Transactions.ONE)
     open fun run() = step()
 
     protected abstract fun step()

@@ -7,7 +7,7 @@ import org.springframework.stereotype.Service
 @Service
 class Callers(private val dao: Dao, private val rows: Rows, private val counter: Counter) {
     // expect: none
-    @FencedJob("close")
+    @FencedJob("close", transactions = FencedJob.Transactions.ONE)
     fun fenced() {
         dao.close()
         rows.purge()

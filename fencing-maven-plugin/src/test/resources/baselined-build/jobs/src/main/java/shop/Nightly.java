@@ -24,7 +24,7 @@ public class Nightly {
         mapper.archive();
     }
 
-    @FencedJob("close")
+    @FencedJob(value = "close", transactions = FencedJob.Transactions.ONE)
     public void close() {
         accounts.close(1);
     }

@@ -220,7 +220,7 @@ class EndpointTest {
             }
         }
 
-        @FencedJob(value = "refund-#{#id}", ifTaken = FencedJob.IfTaken.WAIT)
+        @FencedJob(value = "refund-#{#id}", ifTaken = FencedJob.IfTaken.WAIT, transactions = FencedJob.Transactions.ONE)
         public void refund(long id) {
             EVENTS.add("refund");
         }

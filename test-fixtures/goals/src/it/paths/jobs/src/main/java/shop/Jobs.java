@@ -8,7 +8,7 @@ import org.springframework.stereotype.Service;
 public class Jobs {
     Accounts accounts;
 
-    @FencedJob("close")
+    @FencedJob(value = "close", transactions = FencedJob.Transactions.ONE)
     public void close() {
         accounts.close();
     }

@@ -7,7 +7,7 @@ import org.springframework.stereotype.Service;
 public class Loose {
     Accounts accounts;
 
-    @FencedJob("reset")
+    @FencedJob(value = "reset", transactions = FencedJob.Transactions.ONE)
     public void reset() {
         accounts.reset();
     }

@@ -124,30 +124,30 @@ class LibraryCalls(
 class LibraryThreads(val writer: GoodWriter, val accounts: Accounts, val pool: ExecutorService, val scope: CoroutineScope) {
     private val mutex = Mutex()
     private val lock = java.util.concurrent.locks.ReentrantLock()
-    @FencedJob("otherScope") fun otherScope() { scope.launch { writer.run() } } // expect: UnfencedWrite
-    @FencedJob("onATimer") fun onATimer() { timer(period = 1) { writer.run() } } // expect: UnfencedWrite
-    @FencedJob("scheduledTask") fun scheduledTask() { java.util.Timer().schedule(1) { writer.run() } } // expect: UnfencedWrite
-    @FencedJob("flowOnAnotherThread") fun flowOnAnotherThread() = runBlocking { flow { writer.run(); emit(1) }.flowOn(Dispatchers.IO).collect() } // expect: UnfencedWrite
+    @FencedJob("otherScope", transactions = FencedJob.Transactions.ONE) fun otherScope() { scope.launch { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("onATimer", transactions = FencedJob.Transactions.ONE) fun onATimer() { timer(period = 1) { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("scheduledTask", transactions = FencedJob.Transactions.ONE) fun scheduledTask() { java.util.Timer().schedule(1) { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("flowOnAnotherThread", transactions = FencedJob.Transactions.ONE) fun flowOnAnotherThread() = runBlocking { flow { writer.run(); emit(1) }.flowOn(Dispatchers.IO).collect() } // expect: UnfencedWrite
     @FencedJob("flowInAnotherScope", transactions = FencedJob.Transactions.ONE) fun flowInAnotherScope() = runBlocking { flowOf(1).onEach { writer.run() }.launchIn(scope).join() } // expect: UnfencedWrite
-    @FencedJob("invokedDispatcher") fun invokedDispatcher() = runBlocking { Dispatchers.IO { writer.run() } } // expect: UnfencedWrite
-    @FencedJob("dispatcherInAHelper") fun dispatcherInAHelper() = runBlocking { io { writer.run() } } // expect: UnfencedWrite
-    @FencedJob("interruptible") fun interruptible() = runBlocking { runInterruptible(Dispatchers.IO) { writer.run() } } // expect: UnfencedWrite
-    @FencedJob("producer") fun producer() { runBlocking { produce<Int>(Dispatchers.IO) { writer.run() } } } // expect: UnfencedWrite
-    @FencedJob("scopeAsReceiver") fun scopeAsReceiver() { runBlocking { with(scope) { launch { writer.run() } } } } // expect: UnfencedWrite
-    @FencedJob("extendedScope") fun extendedScope() { runBlocking { (this + Dispatchers.IO).launch { writer.run() } } } // expect: UnfencedWrite
-    @FencedJob("referenceInAThread") fun referenceInAThread() { thread(block = writer::run) } // expect: UnfencedWrite
+    @FencedJob("invokedDispatcher", transactions = FencedJob.Transactions.ONE) fun invokedDispatcher() = runBlocking { Dispatchers.IO { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("dispatcherInAHelper", transactions = FencedJob.Transactions.ONE) fun dispatcherInAHelper() = runBlocking { io { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("interruptible", transactions = FencedJob.Transactions.ONE) fun interruptible() = runBlocking { runInterruptible(Dispatchers.IO) { writer.run() } } // expect: UnfencedWrite
+    @FencedJob("producer", transactions = FencedJob.Transactions.ONE) fun producer() { runBlocking { produce<Int>(Dispatchers.IO) { writer.run() } } } // expect: UnfencedWrite
+    @FencedJob("scopeAsReceiver", transactions = FencedJob.Transactions.ONE) fun scopeAsReceiver() { runBlocking { with(scope) { launch { writer.run() } } } } // expect: UnfencedWrite
+    @FencedJob("extendedScope", transactions = FencedJob.Transactions.ONE) fun extendedScope() { runBlocking { (this + Dispatchers.IO).launch { writer.run() } } } // expect: UnfencedWrite
+    @FencedJob("referenceInAThread", transactions = FencedJob.Transactions.ONE) fun referenceInAThread() { thread(block = writer::run) } // expect: UnfencedWrite
     @FencedJob("parallel", transactions = FencedJob.Transactions.ONE) fun parallel() { listOf(1).parallelStream().forEach { writer.run() } } // expect: UnfencedWrite
-    @FencedJob("detached") fun detached() { runBlocking { launch(Job()) { delay(5); writer.run() } } } // expect: UnfencedWrite
-    @FencedJob("uncancelled") fun uncancelled() = runBlocking { withContext(NonCancellable + CoroutineName("n")) { accounts.deleteAll() } }
-    @FencedJob("eitherScope") fun eitherScope() { runBlocking { var s: CoroutineScope = this; if (accounts.count() > 0) s = scope; s.launch { writer.run() } } } // expect: UnfencedWrite
+    @FencedJob("detached", transactions = FencedJob.Transactions.ONE) fun detached() { runBlocking { launch(Job()) { delay(5); writer.run() } } } // expect: UnfencedWrite
+    @FencedJob("uncancelled", transactions = FencedJob.Transactions.ONE) fun uncancelled() = runBlocking { withContext(NonCancellable + CoroutineName("n")) { accounts.deleteAll() } }
+    @FencedJob("eitherScope", transactions = FencedJob.Transactions.ONE) fun eitherScope() { runBlocking { var s: CoroutineScope = this; if (accounts.count() > 0) s = scope; s.launch { writer.run() } } } // expect: UnfencedWrite
     @FencedJob("sequenceInAPool", transactions = FencedJob.Transactions.ONE) fun sequenceInAPool() { val s = sequenceOf(1).map { writer.run() }; pool.execute { s.toList() } } // expect: UnfencedWrite
-    @FencedJob("underAMutex") fun underAMutex() = runBlocking { mutex.withLock { accounts.deleteAll() } }
-    @FencedJob("underALock") fun underALock() = lock.withLock { accounts.deleteAll() }
-    @FencedJob("timed") fun timed() { kotlin.time.measureTime { accounts.deleteAll() } }
+    @FencedJob("underAMutex", transactions = FencedJob.Transactions.ONE) fun underAMutex() = runBlocking { mutex.withLock { accounts.deleteAll() } }
+    @FencedJob("underALock", transactions = FencedJob.Transactions.ONE) fun underALock() = lock.withLock { accounts.deleteAll() }
+    @FencedJob("timed", transactions = FencedJob.Transactions.ONE) fun timed() { kotlin.time.measureTime { accounts.deleteAll() } }
     @FencedJob("awaited", transactions = FencedJob.Transactions.ONE) fun awaited() { runBlocking { (1..3).map { async { accounts.deleteAll() } }.awaitAll() } }
-    @FencedJob("carried") fun carried() { pool.submit(CurrentJob.carry(Runnable { accounts.deleteAll() })).get() }
+    @FencedJob("carried", transactions = FencedJob.Transactions.ONE) fun carried() { pool.submit(CurrentJob.carry(Runnable { accounts.deleteAll() })).get() }
     @FencedJob("inASequence", transactions = FencedJob.Transactions.ONE) fun inASequence() { generateSequence { accounts.save(Account(1)) }.take(2).count() }
-    @FencedJob("suspendingCallback") fun suspendingCallback() = runBlocking { again { accounts.deleteAll() } }
+    @FencedJob("suspendingCallback", transactions = FencedJob.Transactions.ONE) fun suspendingCallback() = runBlocking { again { accounts.deleteAll() } }
     private suspend fun <T> io(block: suspend () -> T) = withContext(Dispatchers.IO) { block() }
     private suspend fun again(block: suspend () -> Unit) { block(); block() }
 }

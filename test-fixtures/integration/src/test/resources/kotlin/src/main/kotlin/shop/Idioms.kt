@@ -103,7 +103,7 @@ class Idioms(
         """.trimMargin())
     }
 
-    @FencedJob("asynchronous")
+    @FencedJob("asynchronous", transactions = FencedJob.Transactions.ONE)
     fun asynchronous() = helpers.later()
 
     @FencedJob(value = "correct", transactions = FencedJob.Transactions.ONE)

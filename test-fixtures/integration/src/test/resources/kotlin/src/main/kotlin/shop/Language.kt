@@ -150,7 +150,7 @@ class KotlinDesk(private val accounts: Accounts) {
 
 @Service
 class Leased(private val accounts: Accounts, private val jdbc: JdbcTemplate) {
-    @FencedJob("all", transactions = FencedJob.Transactions.ONE) // expect: LostWork
+    @FencedJob("all", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP) // expect: LostWork
     fun all(limit: Long = 5) {
         accounts.findAll().asSequence().filter { it.id > limit }.map { accounts.save(it) }.toList()
         accounts.findAll().chunked(10) { accounts.deleteAll(it) }
@@ -159,12 +159,12 @@ class Leased(private val accounts: Accounts, private val jdbc: JdbcTemplate) {
         jdbc.update("UPDATE account SET balance = $limit WHERE id = ?", 1)
     }
 
-    @FencedJob("suspending") // expect: InvalidJob
+    @FencedJob("suspending", transactions = FencedJob.Transactions.ONE) // expect: InvalidJob
     suspend fun suspending() {
         kotlinx.coroutines.delay(1)
     }
 
-    @FencedJob("constant")
+    @FencedJob("constant", transactions = FencedJob.Transactions.ONE)
     fun constant() {
         jdbc.update(SHARED)
     }

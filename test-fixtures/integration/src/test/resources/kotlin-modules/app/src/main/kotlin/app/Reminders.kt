@@ -13,5 +13,5 @@ class Reminders(private val invoices: Invoices, private val jdbc: JdbcTemplate) 
 
     @Scheduled(cron = "-") fun inlined() { jdbc.reopen { 1 } } // expect: UnfencedWrite
 
-    @Scheduled(cron = "-") @FencedJob("reopen") fun inlinedInAJob() { jdbc.reopen { 1 } }
+    @Scheduled(cron = "-") @FencedJob("reopen", transactions = FencedJob.Transactions.ONE) fun inlinedInAJob() { jdbc.reopen { 1 } }
 }

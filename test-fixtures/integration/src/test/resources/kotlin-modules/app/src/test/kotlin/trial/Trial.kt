@@ -25,7 +25,7 @@ class InterruptedStore(jdbc: JdbcTemplate, private val arbiter: ObjectProvider<A
 
 @Service
 class Suspending {
-    @FencedJob("suspending") suspend fun run() = delay(1)
+    @FencedJob("suspending", transactions = FencedJob.Transactions.ONE) suspend fun run() = delay(1)
 }
 
 @Configuration @EnableAutoConfiguration @Import(Billing::class, Invoices::class)

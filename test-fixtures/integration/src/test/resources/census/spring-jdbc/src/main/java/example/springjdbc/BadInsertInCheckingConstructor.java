@@ -28,7 +28,7 @@ public class BadInsertInCheckingConstructor {
     }
 
     @Scheduled(fixedDelay = 1000)
-    @FencedJob("CheckingConstructor")
+    @FencedJob(value = "CheckingConstructor", transactions = FencedJob.Transactions.ONE)
     public void fenced() {
         statement.execute(Map.of("id", 1));
     }

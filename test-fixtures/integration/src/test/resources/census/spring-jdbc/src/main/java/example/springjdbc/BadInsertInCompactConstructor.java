@@ -26,7 +26,7 @@ public class BadInsertInCompactConstructor {
     }
 
     @Scheduled(fixedDelay = 1000)
-    @FencedJob("CompactConstructor")
+    @FencedJob(value = "CompactConstructor", transactions = FencedJob.Transactions.ONE)
     public void fenced() {
         statement.execute(Map.of("id", 1));
     }

@@ -22,7 +22,7 @@ public class BadInsertInRecord {
     }
 
     @Scheduled(fixedDelay = 1000)
-    @FencedJob("Record")
+    @FencedJob(value = "Record", transactions = FencedJob.Transactions.ONE)
     public void fenced() {
         statement.execute(Map.of("id", 1));
     }

@@ -11,7 +11,7 @@ public class BadOtherPool {
     OtherPoolStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("badotherpool")
+    @FencedJob(value = "badotherpool", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.update();
     }

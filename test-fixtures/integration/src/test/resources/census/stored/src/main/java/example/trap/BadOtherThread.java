@@ -11,7 +11,7 @@ public class BadOtherThread {
     OtherThreadStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("badotherthread")
+    @FencedJob(value = "badotherthread", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

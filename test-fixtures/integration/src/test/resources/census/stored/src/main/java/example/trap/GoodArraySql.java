@@ -11,7 +11,7 @@ public class GoodArraySql {
     ArraySqlStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodarraysql")
+    @FencedJob(value = "goodarraysql", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

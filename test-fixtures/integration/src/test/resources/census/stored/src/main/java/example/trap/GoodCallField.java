@@ -11,7 +11,7 @@ public class GoodCallField {
     CallFieldStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodcallfield")
+    @FencedJob(value = "goodcallfield", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

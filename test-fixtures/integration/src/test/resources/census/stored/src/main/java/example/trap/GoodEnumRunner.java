@@ -12,7 +12,7 @@ public class GoodEnumRunner {
     JdbcTemplate jdbc;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodenumrunner")
+    @FencedJob(value = "goodenumrunner", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         EnumRunnerStore.RESET.runOn(jdbc);
     }

@@ -12,7 +12,7 @@ public class GoodEnumSql {
     JdbcTemplate jdbc;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodenumsql")
+    @FencedJob(value = "goodenumsql", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         jdbc.update(EnumSqlStore.RESET.sql());
     }

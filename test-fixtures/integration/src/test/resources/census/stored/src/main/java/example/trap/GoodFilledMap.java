@@ -11,7 +11,7 @@ public class GoodFilledMap {
     FilledMapStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodfilledmap")
+    @FencedJob(value = "goodfilledmap", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.run("reset");
     }

@@ -16,7 +16,7 @@ public class GoodInsertBean {
     SimpleJdbcInsert noteInsert;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodinsertbean")
+    @FencedJob(value = "goodinsertbean", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         accountInsert.execute(Map.of("id", 1));
     }

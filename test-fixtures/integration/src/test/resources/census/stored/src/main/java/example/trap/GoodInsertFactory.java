@@ -11,7 +11,7 @@ public class GoodInsertFactory {
     InsertFactoryStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodinsertfactory")
+    @FencedJob(value = "goodinsertfactory", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

@@ -11,7 +11,7 @@ public class GoodInsertSetter {
     InsertSetterStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodinsertsetter")
+    @FencedJob(value = "goodinsertsetter", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

@@ -11,7 +11,7 @@ public class GoodJpaProcedure {
     JpaProcedureStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodjpaprocedure")
+    @FencedJob(value = "goodjpaprocedure", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

@@ -13,7 +13,7 @@ public class GoodJpaWriterBean {
     JpaItemWriter<Account> writer;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodjpawriterbean")
+    @FencedJob(value = "goodjpawriterbean", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         writer.write(Chunk.of(new Account()));
     }

@@ -11,7 +11,7 @@ public class GoodListSql {
     ListSqlStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodlistsql")
+    @FencedJob(value = "goodlistsql", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

@@ -11,7 +11,7 @@ public class GoodLoadedScript {
     LoadedScriptStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodloadedscript")
+    @FencedJob(value = "goodloadedscript", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

@@ -11,7 +11,7 @@ public class GoodMapSql {
     MapSqlStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodmapsql")
+    @FencedJob(value = "goodmapsql", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

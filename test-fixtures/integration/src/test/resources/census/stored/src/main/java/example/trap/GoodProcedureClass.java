@@ -11,7 +11,7 @@ public class GoodProcedureClass {
     ProcedureClassStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodprocedureclass")
+    @FencedJob(value = "goodprocedureclass", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

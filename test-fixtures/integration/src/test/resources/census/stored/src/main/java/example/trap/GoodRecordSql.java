@@ -11,7 +11,7 @@ public class GoodRecordSql {
     RecordSqlStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodrecordsql")
+    @FencedJob(value = "goodrecordsql", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

@@ -11,7 +11,7 @@ public class GoodUpdateField {
     UpdateFieldStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodupdatefield")
+    @FencedJob(value = "goodupdatefield", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

@@ -11,7 +11,7 @@ public class GoodWrapper {
     WrapperStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodwrapper")
+    @FencedJob(value = "goodwrapper", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

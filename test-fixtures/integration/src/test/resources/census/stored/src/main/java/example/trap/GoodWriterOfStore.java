@@ -11,7 +11,7 @@ public class GoodWriterOfStore {
     WriterOfStoreStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodwriterofstore")
+    @FencedJob(value = "goodwriterofstore", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }

@@ -11,7 +11,7 @@ public class GoodYamlSql {
     YamlSqlStore store;
 
     @Scheduled(fixedDelay = 60_000)
-    @FencedJob("goodyamlsql")
+    @FencedJob(value = "goodyamlsql", transactions = FencedJob.Transactions.ONE)
     public void run() throws Exception {
         store.reset();
     }
