@@ -35,6 +35,6 @@ public sealed interface EpochCounter {
         }
     }
 
-    /** Identifies the counter's database by its JDBC URL without options, its catalog and its schema. */
+    /** Identifies the counter's database by a digest of its JDBC URL without options, its catalog and its schema. */
     String database();
 }

@@ -80,9 +80,10 @@ class AcknowledgementTest {
         assertThat(token).isNotEqualTo(foreign);
         assertThatThrownBy(() -> one.arbiter().complete(foreign))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(other.schema)
-                .hasMessageContaining("was not claimed from job table jobs")
-                .hasMessageContaining(one.schema);
+                .message()
+                .containsIgnoringCase(other.schema)
+                .contains("was not claimed from job table jobs")
+                .containsIgnoringCase(one.schema);
         assertThatThrownBy(() -> token.isNewerThan(foreign)).isInstanceOf(IllegalArgumentException.class);
         assertThat(one.pooled().arbiter().complete(token).isAccepted())
                 .as("the same database through another pool")

@@ -1,12 +1,17 @@
 package dev.fencing.runtime.internal.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.fencing.runtime.EpochCounter;
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.InternalAccess;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -18,7 +23,8 @@ import java.util.regex.Pattern;
  */
 public record Epochs(String database, JobSchema jobs) {
 
-    private static final Pattern OPTIONS = Pattern.compile("[?;].*");
+    /** H2 reports its URL without the options after a semicolon. In MySQL's URL, one may come before the host. */
+    private static final Pattern OPTIONS = Pattern.compile("\\?.*");
 
     /**
      * Returns the instance for a job table in this connection's database. Tables with the same name in two databases,
@@ -26,7 +32,8 @@ public record Epochs(String database, JobSchema jobs) {
      */
     public static Epochs in(Connection connection, JobSchema jobs) throws SQLException {
         String url = Optional.ofNullable(connection.getMetaData().getURL()).orElse("");
-        String database = OPTIONS.matcher(url).replaceFirst("");
+        // Even without its options, a URL may contain a password, and a token shows this text to the application.
+        String database = digest(OPTIONS.matcher(url).replaceFirst(""));
         boolean isQualified = jobs.name().contains(".");
         String catalogAndSchema = isQualified ? "" : " " + connection.getCatalog() + " " + connection.getSchema();
         return new Epochs(database + catalogAndSchema, jobs);
@@ -44,9 +51,24 @@ public record Epochs(String database, JobSchema jobs) {
     public void requireOwn(FencingToken token) {
         EpochCounter counter = token.counter();
         if (!counter.equals(counterOf(token.jobId()))) {
-            String otherDatabase = counter.database().equals(database) ? "" : " in " + counter.database();
-            throw new IllegalArgumentException(token + otherDatabase + " was not claimed from job table " + jobs
-                    + (otherDatabase.isEmpty() ? "" : " in " + database));
+            String where = counter.database().equals(database)
+                    ? ""
+                    : place(database) + ", but through another URL or schema" + place(counter.database());
+            throw new IllegalArgumentException(token + " was not claimed from job table " + jobs + where);
+        }
+    }
+
+    /** Returns the catalog and schema for a message. A weak password could be guessed from the digest before them. */
+    private static String place(String database) {
+        int space = database.indexOf(' ');
+        return space < 0 ? "" : " (" + database.substring(space + 1) + ")";
+    }
+
+    private static String digest(String url) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(url.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every Java platform has SHA-256.", e);
         }
     }
 
