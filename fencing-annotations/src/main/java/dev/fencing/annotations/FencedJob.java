@@ -9,15 +9,15 @@ import java.lang.annotation.Target;
 /**
  * Runs a method of a Spring bean as a job: the runtime takes the named lease, and every commit on the job's thread to
  * the lease table's database succeeds only if the lease is still held. The method, and whatever it calls, may write
- * tables that are declared with {@link Fence#TRANSACTION}. By default, the whole method runs in one transaction. With
- * {@link Transactions#EACH}, it keeps the transactions that it has.
+ * tables that are declared with {@link Fence#TRANSACTION}. {@link #transactions} says whether it keeps the transactions
+ * that it has, or runs in one.
  *
  * <p>The method must be called through the bean's proxy, outside any transaction. It should read its inputs itself,
  * because values that were read before the lease was taken may be stale. Every exception reaches the caller unchanged,
  * unless the lease was lost. A run that has lost its lease always throws.
  *
  * <p>Durations are written as in {@code 30s}, {@code 5m} or {@code PT1H}, and may be {@code ${property}} placeholders.
- * A bare number means seconds, and gets a warning at startup.
+ * A number other than 0 needs its unit, which may follow a placeholder, as in {@code ${property}ms}.
  *
  * <p>In the name, the value of an expression can be text, a number, an enum, a UUID, a date or time, a path, a record,
  * or a class with one field or only final fields.
@@ -30,8 +30,8 @@ import java.lang.annotation.Target;
  * afternoon would otherwise start an interval that cancels the next night's run. Do not give it {@code resume} or
  * {@code STAND_BY} either, which could start it later without the caller's security context.
  *
- * <p>To spread a job over instances, give each part of the data its own name, as in
- * {@code @FencedJob("booking-#{#region}")}. On every instance, let another bean call the method once for each region.
+ * <p>To spread a job over instances, give each part of the data its own name, as in {@code booking-#{#region}}, and set
+ * {@code ifTaken = SKIP}. On every instance, let another bean call the method once for each region.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -46,9 +46,12 @@ public @interface FencedJob {
     String value();
 
     /**
-     * How long after the start of a successful run the name stays taken, by the database's clock. By default, it is
-     * free when the run ends. A run that fails can be repeated at once. A resumed run keeps the start of its first
-     * attempt.
+     * How long after the start of a successful run the name stays taken, by the database's clock. A run that fails can
+     * be repeated at once. A resumed run keeps the start of its first attempt.
+     *
+     * <p>Without this attribute, the name is free when the run ends, but each tick of a {@code @Scheduled(cron = ...)}
+     * job runs once on all instances together. An explicit interval replaces that default, and {@code "0s"} switches it
+     * off.
      */
     String minInterval() default "";
 
@@ -58,8 +61,13 @@ public @interface FencedJob {
     /** How long the name stays taken without a renewal. The default is {@code fencing.runtime.lease}. */
     String lease() default "";
 
-    /** What a call does if the name is taken. */
-    IfTaken ifTaken() default IfTaken.SKIP;
+    /**
+     * What a call does if the name is taken. A method with parameters must state it, because the run that holds the
+     * name may not do the work of this call. That does not apply to parameters with which a framework only describes
+     * the run, such as Quartz's {@code JobExecutionContext}, an {@code ApplicationReadyEvent} or a runner's command
+     * line.
+     */
+    IfTaken ifTaken() default IfTaken.DEFAULT;
 
     /**
      * How long a call waits or stands by for a name that is taken. The default is twice the lease plus five seconds for
@@ -101,14 +109,16 @@ public @interface FencedJob {
     int maxAttempts() default 5;
 
     /**
-     * Whether the method runs in one transaction or keeps its own.
+     * Whether the method runs in one transaction or keeps its own. With {@code EACH}, an existing method commits where
+     * it did before. A listener needs {@code ONE}, so that one commit does its work and records it as done. There is no
+     * default, because the wrong choice silently changes what is stored.
      *
      * <p>With {@code ONE}, {@code @Transactional} sets only the timeout and the isolation level of the job's
      * transaction. A {@code ONE} job gets {@code IllegalStateException} if it calls a {@code @Transactional} method
      * that asks for a stronger level. For a {@code TransactionTemplate}, Spring makes this check only with
      * {@code setValidateExistingTransaction(true)}.
      */
-    Transactions transactions() default Transactions.ONE;
+    Transactions transactions();
 
     /** Which unfinished runs of a job are resumed. */
     enum Resume {
@@ -121,9 +131,9 @@ public @interface FencedJob {
          * proxy. That may be any instance on which the method's {@code @Scheduled} timer could fire, or whose own call
          * was skipped. The job gets the time of the first attempt from the runtime's {@code CurrentJob.firstStart()}.
          *
-         * <p>A call returns at once if the name is taken, so leave {@link FencedJob#ifTaken} at its default. Only in a
-         * process that is about to exit does it wait for the run. This suits jobs that must not wait for their next
-         * firing.
+         * <p>A call returns at once if the name is taken, so leave out {@link FencedJob#ifTaken}, or set it to
+         * {@code SKIP} if the method has parameters. Only in a process that is about to exit does a call wait for the
+         * run. This suits jobs that must not wait for their next firing.
          */
         AFTER_CRASH
     }
@@ -146,7 +156,7 @@ public @interface FencedJob {
 
     /** What a call does if the name of its job is taken. */
     enum IfTaken {
-        /** As {@link #SKIP}. A method with parameters must choose, because another run may not do its call's work. */
+        /** As {@link #SKIP}, but refused for a method that {@linkplain FencedJob#ifTaken must choose}. */
         DEFAULT,
 
         /**

@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -34,11 +33,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.AbstractBindHandler;
-import org.springframework.boot.context.properties.bind.BindContext;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -126,24 +120,9 @@ public final class FencingAutoConfiguration {
         return start.create(() -> RenewalPool.of(properties, context), absent -> new RenewalPool(Optional.empty()));
     }
 
-    /** Boot's own report of an unknown property shows its value, which may be a password. */
     @Bean
-    static ConfigurationPropertiesBindHandlerAdvisor fencingUnknownProperties() {
-        return parent -> new AbstractBindHandler(parent) {
-            @Override
-            public @Nullable Object onFailure(
-                    ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
-                    throws Exception {
-                if (error instanceof UnboundConfigurationPropertiesException unknown
-                        && name.toString().equals("fencing.runtime")) {
-                    throw new IllegalArgumentException("Fencing has no properties "
-                            + unknown.getUnboundProperties().stream()
-                                    .map(property -> property.getName())
-                                    .toList() + ". Correct their names.");
-                }
-                return super.onFailure(name, target, context, error);
-            }
-        };
+    static ConfigurationPropertiesBindHandlerAdvisor fencingPropertyCheck() {
+        return PropertyCheck::new;
     }
 
     @Bean

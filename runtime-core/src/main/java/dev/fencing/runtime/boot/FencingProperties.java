@@ -6,14 +6,12 @@ import dev.fencing.runtime.StartupFinding;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.convert.DurationUnit;
 
 /**
  * The application properties that docs/spring.md describes. The prefix {@code fencing.runtime} keeps them apart from
@@ -24,11 +22,8 @@ record FencingProperties(
         boolean enabled,
         @DefaultValue("fencing_lease") String leaseTable,
         @DefaultValue("false") boolean createLeaseTable,
-
-        @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)
-        Duration lease,
-
-        @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration maxRunTime,
+        @DefaultValue("30s") Duration lease,
+        @Nullable Duration maxRunTime,
         @DefaultValue("true") boolean sessionTermination,
         @DefaultValue("false") boolean refuseBackgroundWrites,
         @Nullable String renewalUrl,

@@ -48,9 +48,8 @@ final class BeanJob {
     }
 
     OwnRuns.Call open(String name, MethodInvocation invocation) {
-        Class<?>[] types = method.method().getParameterTypes();
-        Object[] data = IntStream.range(0, types.length)
-                .filter(i -> JobWarnings.isData(types[i]))
+        Object[] data = IntStream.range(0, method.method().getParameterCount())
+                .filter(i -> JobWarnings.isData(method.method(), i))
                 .mapToObj(i -> invocation.getArguments()[i])
                 .toArray();
         return ownRuns.open(name, data, CallEntry.identity(invocation));

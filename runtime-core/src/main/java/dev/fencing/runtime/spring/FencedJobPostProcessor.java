@@ -127,6 +127,7 @@ public final class FencedJobPostProcessor
                                 + " Define it as an ordinary bean, and let post-processors inject it with @Lazy.");
             }
         }
+        LaterBeans.types(beans).forEach(this::requireChoices);
         if (quartz != null) {
             quartz.start(context);
         }
@@ -158,6 +159,7 @@ public final class FencedJobPostProcessor
             return bean;
         }
         Class<?> type = typeOf(bean);
+        refuseOutdated(type);
         Set<Method> annotated = JobMethods.of(type);
         for (Method method : annotated) {
             Optional<String> problem = JobSignature.problem(method, bean, type, lifecycleMethods(name, type));
@@ -180,6 +182,7 @@ public final class FencedJobPostProcessor
      * later.
      */
     void check(Class<?> type) {
+        refuseOutdated(type);
         for (Method method : JobMethods.of(type)) {
             Optional<String> problem = JobSignature.problem(method, null, type, lifecycleMethods(type.getName(), type));
             if (problem.isPresent()) {
@@ -187,6 +190,30 @@ public final class FencedJobPostProcessor
             }
             read(method, () -> JobMethod.of(method, this::resolve, JobProxy.transactionAhead(method, type)));
         }
+    }
+
+    /**
+     * Checks a lazy or prototype bean now, so that it does not fail long after a deployment. The other checks must wait
+     * for its object.
+     */
+    private void requireChoices(Class<?> type) {
+        if (!appliesTo(type)) {
+            return;
+        }
+        refuseOutdated(type);
+        for (Method method : JobMethods.of(type)) {
+            try {
+                new JobAnnotation(method, this::resolveIfKnown).requireChoices();
+            } catch (IllegalArgumentException e) {
+                throw invalid(method, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private static void refuseOutdated(Class<?> type) {
+        JobMethods.outdated(type).forEach((method, problem) -> {
+            throw invalid(method, problem);
+        });
     }
 
     private JobMethod read(Method method, Supplier<JobMethod> settings) {
@@ -248,6 +275,15 @@ public final class FencedJobPostProcessor
     private String resolve(String text) {
         return context.getEnvironment()
                 .resolveRequiredPlaceholders(Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), ""));
+    }
+
+    /** A missing property may be added before the bean is created. */
+    private String resolveIfKnown(String text) {
+        try {
+            return resolve(text);
+        } catch (IllegalArgumentException unknown) {
+            return text;
+        }
     }
 
     /** The search for the bean comes last, because it visits every bean of the application. */

@@ -1,6 +1,7 @@
 package dev.fencing.runtime.spring;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -22,12 +23,19 @@ final class JobMethods {
     private JobMethods() {}
 
     /**
-     * Returns the implementations of the annotated methods, including inherited and private ones.
+     * Returns the implementations of the annotated methods, including inherited, private and {@linkplain #outdated
+     * outdated} ones.
      *
      * @throws IllegalStateException if the annotation's jar is absent, so that reflection cannot see the annotation
      */
     static Set<Method> of(Class<?> type) {
         return CACHE.computeIfAbsent(ClassUtils.getUserClass(type), JobMethods::find);
+    }
+
+    /** Returns the methods whose annotation cannot be used, each with its problem and the remedy. */
+    static Map<Method, String> outdated(Class<?> type) {
+        Class<?> declared = ClassUtils.getUserClass(type);
+        return OutdatedJobs.among(declaredAndInherited(declared), declared);
     }
 
     private static Set<Method> find(Class<?> type) {
@@ -39,8 +47,10 @@ final class JobMethods {
             }
             return Set.of();
         }
-        Set<Method> methods = new LinkedHashSet<>();
-        for (Method method : declaredAndInherited(type)) {
+        Set<Method> candidates = declaredAndInherited(type);
+        Set<Method> methods =
+                new LinkedHashSet<>(OutdatedJobs.among(candidates, type).keySet());
+        for (Method method : candidates) {
             if (MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
                     .isPresent(ANNOTATION)) {
                 methods.add(AopUtils.getMostSpecificMethod(method, type));
@@ -53,6 +63,13 @@ final class JobMethods {
         Set<Method> methods = new LinkedHashSet<>();
         try {
             ReflectionUtils.doWithMethods(type, methods::add, ReflectionUtils.USER_DECLARED_METHODS);
+            // For a class, that leaves out the abstract methods of its interfaces.
+            for (Class<?> implemented : ClassUtils.getAllInterfacesForClassAsSet(type)) {
+                ReflectionUtils.doWithMethods(
+                        implemented,
+                        methods::add,
+                        ReflectionUtils.USER_DECLARED_METHODS.and(method -> !Modifier.isStatic(method.getModifiers())));
+            }
         } catch (IllegalStateException unloadable) {
             // Reflection fails if a method's signature names a missing class, such as a library's optional dependency.
             // That matters only if the class has a @FencedJob method.

@@ -36,7 +36,6 @@ final class JobWarnings {
         Method method = job.method();
         String subject = "The @FencedJob " + method.getDeclaringClass().getName() + "." + method.getName();
         warnOfRetries(job, subject);
-        job.bareNumbers().forEach((attribute, number) -> warnOfBareNumber(subject, attribute, number));
         Class<?>[] types = method.getParameterTypes();
         for (int index : job.name().wholeParameters()) {
             if (NameText.refuses(types[index])) {
@@ -52,27 +51,21 @@ final class JobWarnings {
                     subject + " will throw, because its name cannot read the field "
                             + field.getDeclaringClass().getName() + "." + field.getName() + ". Add a public getter.");
         }
-        if (job.name().constant().isPresent() && job.options().maySkip()) {
+        // A job that states SKIP has accepted that calls are dropped. One that waits has not.
+        if (job.name().constant().isPresent()
+                && job.options().maySkip()
+                && !job.options().returnsAtOnce()) {
             IntStream.range(0, types.length)
-                    .filter(index -> isData(types[index]))
+                    .filter(index -> isData(method, index))
                     .findFirst()
                     .ifPresent(index -> LOGGER.log(
                             Level.WARNING,
                             subject + " has parameters, but all its calls share one name."
-                                    + " A call is skipped while another has that name, and its work is then never done."
+                                    + " A call is skipped during the minInterval of another, and its work is then never done."
                                     + " Build the name from the parameter, as in \""
                                     + job.name().template() + "-"
-                                    + expression(method, index) + "\", or use ifTaken = WAIT without a minInterval."));
+                                    + expression(method, index) + "\", or remove the minInterval."));
         }
-    }
-
-    private static void warnOfBareNumber(String subject, String attribute, String number) {
-        LOGGER.log(
-                Level.WARNING,
-                subject + " has the bare number " + number + " as its " + attribute + "."
-                        + " Fencing reads that as seconds, but ShedLock and @Scheduled read milliseconds."
-                        + " Add the unit, as in " + number + "s or " + number + "ms."
-                        + " It may also follow a placeholder, as in \"${property}ms\".");
     }
 
     private static void warnOfRetries(JobMethod job, String subject) {
@@ -88,8 +81,11 @@ final class JobWarnings {
         }
     }
 
-    static boolean isData(Class<?> type) {
-        return type != String[].class && CONTEXT_PACKAGES.stream().noneMatch(type.getName()::startsWith);
+    /** Whether a parameter can say which work is to be done, and does not only describe the run. */
+    static boolean isData(Method method, int index) {
+        Class<?> type = method.getParameterTypes()[index];
+        boolean isCommandLine = type == String[].class && method.getName().equals("run");
+        return !isCommandLine && CONTEXT_PACKAGES.stream().noneMatch(type.getName()::startsWith);
     }
 
     private static String expression(Method method, int index) {

@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,11 +27,11 @@ public final class Durations {
     private Durations() {}
 
     /**
-     * Parses {@code 30} (seconds), {@code 30s}, {@code 1h 30m} or {@code PT1H}. Returns nothing for other text, and for
-     * a negative duration.
+     * Parses {@code 0}, {@code 30s}, {@code 1h 30m} or {@code PT1H}. Returns nothing for other text, and for a negative
+     * duration.
      */
     public static Optional<Duration> parse(String written) {
-        String text = written.toLowerCase(Locale.ROOT) + (isBareNumber(written) ? "s" : "");
+        String text = written.toLowerCase(Locale.ROOT) + (written.matches("\\+?0+") ? "s" : "");
         try {
             return Optional.of(PARTS.matcher(text).matches() ? sum(text) : Duration.parse(text))
                     .filter(duration -> !duration.isNegative());
@@ -39,8 +40,18 @@ public final class Durations {
         }
     }
 
-    public static boolean isBareNumber(String written) {
-        return written.matches("\\+?\\d+");
+    /**
+     * Refuses a number other than 0 without a unit. Any guess could be wrong by a factor of 1000, because ShedLock and
+     * Spring read such a number as milliseconds.
+     *
+     * @param lineWithUnit returns the line to write, given a unit
+     * @throws IllegalArgumentException if the unit is missing
+     */
+    public static void requireUnit(String setting, String value, UnaryOperator<String> lineWithUnit) {
+        if (value.matches("\\+?0*+\\d+")) {
+            throw new IllegalArgumentException(setting + " is " + value + ", which has no unit. Write "
+                    + lineWithUnit.apply("s") + " for seconds, or " + lineWithUnit.apply("ms") + " for milliseconds.");
+        }
     }
 
     private static Duration sum(String text) {
