@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +27,7 @@ public final class TransactionLoops {
     /**
      * A transaction that a member commits if it is called outside one.
      *
-     * @param opener the {@code @Transactional} method, or the member that runs the template or the write
+     * @param opener the {@code @Transactional} method, or the member that runs the template
      * @param loop the member whose loop repeats the transaction, if any does
      */
     public record Commit(Member opener, Kind kind, Optional<Member> loop) {}
@@ -36,8 +35,7 @@ public final class TransactionLoops {
     /** What commits. */
     public enum Kind {
         METHOD,
-        TEMPLATE,
-        WRITE
+        TEMPLATE
     }
 
     private static final Comparator<Member> BY_NAME = Comparator.comparing(Member::className)
@@ -52,14 +50,11 @@ public final class TransactionLoops {
     private final Placements placements;
     private final DeclaredTransactions declared;
     private final TemplateSettings templates;
-    private final BiPredicate<TypedBody, Expression.Call> commitsAlone;
 
     /** One example for each member is enough, and keeps the summaries small. */
     private final Fixpoint<Member, Commit> commits = new Fixpoint<>(this::example);
 
-    /** {@code commitsAlone} selects the writes that count as transactions of their own. */
-    public TransactionLoops(CallGraph graph, BiPredicate<TypedBody, Expression.Call> commitsAlone) {
-        this.commitsAlone = commitsAlone;
+    public TransactionLoops(CallGraph graph) {
         this.graph = graph;
         this.placements = Placements.of(graph);
         this.declared = new DeclaredTransactions(graph);
@@ -91,9 +86,6 @@ public final class TransactionLoops {
             return templates.joinsOrCommits(body.member(), body.receiver(call))
                     ? Stream.of(new Commit(body.member(), Kind.TEMPLATE, Optional.empty()))
                     : Stream.empty();
-        }
-        if (commitsAlone.test(body, call)) {
-            return Stream.of(new Commit(body.member(), Kind.WRITE, Optional.empty()));
         }
         boolean proxied = !Trees.isItself(body.receiver(call));
         return FrameworkCalls.of(graph).inPlace(body, call).stream()

@@ -62,14 +62,6 @@ public final class ManagedEntities {
         return type.equals("dev.fencing.runtime.spring.LockedLoad") || type.equals("LockedLoad");
     }
 
-    /** Whether the writes of a type, or of a query annotation, fail outside a transaction. */
-    public static boolean needsTransaction(String type) {
-        return type.matches("((jakarta|javax)\\.persistence|org\\.hibernate|org\\.springframework\\.orm)\\..*")
-                || type.startsWith("com.querydsl.jpa.")
-                // A wildcard import may hide the package. Spring Data JDBC has an annotation of the same name.
-                || (type.endsWith("Modifying") && !type.contains(".jdbc."));
-    }
-
     public static boolean isSession(String type) {
         return SESSIONS.contains(type);
     }

@@ -61,10 +61,6 @@ record JobSettings(ProgramIndex module, Member member, Annotation annotation, Kn
         return Attribute.constants(annotation, "transactions").contains("EACH");
     }
 
-    boolean omitsTransactions() {
-        return annotation.value("transactions").isEmpty();
-    }
-
     /** Whether a call returns at once while another run holds the name. */
     boolean skipsAtOnce() {
         return ifTaken().equals("SKIP") || ifTaken().equals("STAND_BY");

@@ -66,7 +66,7 @@ public final class JobStartCheck {
         this.proxies = new BypassedProxyCheck(orm, paths, starts);
         this.lostUpdates = new LostUpdateCheck(orm, paths, writes);
         this.lostWork = new LostWorkCheck(graph);
-        this.merged = new MergedTransactionsCheck(graph, writes.declared());
+        this.merged = new MergedTransactionsCheck(graph);
         this.afterCommit = new AfterCommitCheck(graph, starts, spring);
         this.hasWriters =
                 graph.module().files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
