@@ -44,7 +44,7 @@ public enum Rule {
             "The worker notices that a write was rejected, and repeats it or goes on to other writes"),
     PartlyRejectedWrite(Severity.WARNING, "The count of a write to a list of keys is compared only with zero"),
     EpochCounterReset(Severity.WARNING, "The shared counter that epochs come from is restarted, set back or dropped"),
-    IncomparableEpochs(Severity.WARNING, "A table is written with epochs of different counters"),
+    IncomparableEpochs(Severity.ERROR, "A table is written with epochs of different counters"),
     RevivedJob(Severity.WARNING, "An expired lease makes a finished job run again"),
     RepeatedKey(Severity.WARNING, "Two jobs of a claim table can have the same key"),
     IneffectiveDeclaration(Severity.WARNING, "An annotation does not protect the table that its code uses"),
