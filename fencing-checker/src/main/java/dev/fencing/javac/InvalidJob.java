@@ -1,10 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#InvalidJob}. */
-@BugPattern(summary = "A @FencedJob declaration stops the application at startup", severity = WARNING)
+@BugPattern(summary = "A @FencedJob declaration stops the application at startup", severity = ERROR)
 public final class InvalidJob extends FencingCheck {}

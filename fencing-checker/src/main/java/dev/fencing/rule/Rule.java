@@ -37,7 +37,7 @@ public enum Rule {
     UnknownEntryPoint(Severity.WARNING, "A fenced table is written from an entry point that may be a job"),
     RefusedWrite(Severity.WARNING, "The guards will refuse a write in your code, a migration, a script or seed data"),
     UnverifiableMigration(Severity.WARNING, "A write counts as old, but its migration may have been added later"),
-    InvalidJob(Severity.WARNING, "A @FencedJob declaration stops the application at startup"),
+    InvalidJob(Severity.ERROR, "A @FencedJob declaration stops the application at startup"),
     LostWork(Severity.WARNING, "A @FencedJob method can drop a call or a message whose work nobody does"),
     WorkAfterRejection(
             Severity.WARNING,

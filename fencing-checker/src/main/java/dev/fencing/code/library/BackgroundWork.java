@@ -82,10 +82,9 @@ public final class BackgroundWork {
 
     private static final Set<String> TAKES = Set.of("take", "poll", "receive", "receiveMessage", "drainTo");
 
-    /** Behind a wildcard import without a class path, a name may be unqualified. */
+    /** The same packages as in the runtime, which refuses a job with any other parameter and no {@code ifTaken}. */
     private static final Pattern RUN_CONTEXT = Pattern.compile(
-            "(?:org\\.(?:quartz|jobrunr|springframework\\.(?:boot|context|batch))|com\\.github\\.kagkarlsson)\\..*"
-                    + "|io\\.quarkus\\..*|Job(?:Execution)?Context|Application(?:Arguments|ReadyEvent)");
+            "(?:org\\.(?:quartz|jobrunr|springframework\\.(?:boot|context|batch))|com\\.github\\.kagkarlsson)\\..*");
 
     private static final Pattern HANDLER_TYPE =
             Pattern.compile("\\w*(?:Job|Task)(?:Handler|Processor|Executor|Runner)?");

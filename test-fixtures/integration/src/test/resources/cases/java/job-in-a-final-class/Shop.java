@@ -5,7 +5,7 @@ import org.springframework.stereotype.Component;
 
 @Component
 final class Closed implements Runnable {
-    // expect: InvalidJob
+    // expect: UnproxiedJob
     @FencedJob(value = "closed", transactions = FencedJob.Transactions.ONE)
     @Override
     public void run() {}
@@ -13,14 +13,14 @@ final class Closed implements Runnable {
 
 @Component
 record Compact() implements Runnable {
-    // expect: InvalidJob
+    // expect: UnproxiedJob
     @FencedJob(value = "compact", transactions = FencedJob.Transactions.ONE)
     @Override
     public void run() {}
 }
 
 abstract class Base {
-    // expect: InvalidJob
+    // expect: UnproxiedJob
     @FencedJob(value = "inherited", transactions = FencedJob.Transactions.ONE)
     public void run() {}
 }

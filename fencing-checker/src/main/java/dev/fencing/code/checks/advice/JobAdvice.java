@@ -12,6 +12,8 @@ import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.SetUpStep;
@@ -43,9 +45,10 @@ public record JobAdvice(CallGraph graph) {
     /** The expression that gives a {@code @FencedJob} its epoch. */
     public static final String CURRENT_EPOCH = "CurrentJob.execution().orElseThrow().token().epoch()";
 
-    private static final String OF_ANY_TIMER =
-            " For one run per period, add minInterval. Work that each instance must do needs background = true instead.";
-    private static final String ONE_AT_A_TIME = " Its runs then never overlap." + OF_ANY_TIMER;
+    private static final String NO_OVERLAP = " Its runs then never overlap.";
+    private static final String ONCE_PER_PERIOD = " For one run per period, add minInterval.";
+    private static final String ONCE_PER_TICK = " Only one instance runs each tick.";
+    private static final String ON_EACH_INSTANCE = " Work that each instance must do needs background = true instead.";
     private static final String WITHOUT_KEY =
             " All calls then take turns, unless you end the name with the key of the written rows, as in -#{#id}.";
     private static final String READ_AGAIN =
@@ -110,10 +113,15 @@ public record JobAdvice(CallGraph graph) {
     /** Returns the annotation for a method that the user has yet to write, and what it changes. */
     String forNewMethod(String lease, Work work) {
         return switch (work) {
-            case TIMER -> annotation(lease, "") + "." + ONE_AT_A_TIME;
+            case TIMER -> annotation(lease, "") + "." + NO_OVERLAP + ONCE_PER_PERIOD + ON_EACH_INSTANCE;
             case CALL -> annotation(lease, "WAIT") + ". All calls then take turns.";
             case TASK -> annotation(lease + "-task", "WAIT") + "." + WITHOUT_KEY + READ_AGAIN;
         };
+    }
+
+    /** Returns the annotation that keeps a method's lease and transaction, and skips a call as before. */
+    public String inPlaceOfRunIfFree(Member member) {
+        return annotation("<the same name>", takesData(member) ? "SKIP" : "");
     }
 
     private String annotation(Member member, Work work) {
@@ -133,10 +141,20 @@ public record JobAdvice(CallGraph graph) {
         } else if (!member.method().isVoid()) {
             return " An overlapping call then throws.";
         }
-        return isTimer(member) && !graph.callers(member).isEmpty()
+        String overlap = isTimer(member) && !graph.callers(member).isEmpty()
                 ? " Overlapping calls are then skipped, even that of a request or another job, which returns normally."
-                        + OF_ANY_TIMER
-                : ONE_AT_A_TIME;
+                : NO_OVERLAP;
+        return overlap + (hasOnlyCronTimers(member) ? ONCE_PER_TICK : ONCE_PER_PERIOD) + ON_EACH_INSTANCE;
+    }
+
+    /** The runtime knows the ticks of Spring's cron timers. Other timers fire at other times on each instance. */
+    private boolean hasOnlyCronTimers(Member member) {
+        List<Annotation> timers = graph.withOverridden(member)
+                .flatMap(each -> each.method().annotations().stream())
+                .filter(each -> each.is("Scheduled"))
+                .toList();
+        return !timers.isEmpty()
+                && timers.stream().allMatch(each -> each.value("cron").isPresent());
     }
 
     private boolean waits(Member member, Work work) {
@@ -175,12 +193,19 @@ public record JobAdvice(CallGraph graph) {
         return Optional.of(key(member)).filter(key -> !key.isEmpty());
     }
 
+    /** Follows the runtime's rule, which sees the erased type. {@code DeclarationsAgreeTest} compares the two. */
     private boolean isData(Parameter parameter, Member member) {
-        String type = graph.module().qualified(parameter.type(), member.in());
-        boolean isCommandLine = member.method().name().equals("run")
-                && (parameter.many() || type.endsWith("[]"))
-                && Names.simple(type).startsWith("String");
-        return !isCommandLine && !BackgroundWork.describesRun(type) && !KotlinLibrary.isContinuation(type);
+        String type = new TypeScope(graph.module(), member).resolve(parameter).name();
+        if (parameter.many() && !type.endsWith("[]")) {
+            type += "[]";
+        }
+        if (type.endsWith("[]")) {
+            boolean isCommandLine = member.method().name().equals("run") && type.equals("java.lang.String[]");
+            return !isCommandLine;
+        }
+        // Without a class path, a name may come from any wildcard import. The start has the last word on those.
+        return !KotlinLibrary.isContinuation(type)
+                && graph.module().names(member.in().file()).possible(type).noneMatch(BackgroundWork::describesRun);
     }
 
     /** Returns the name for a lease that covers all of a member's work. */

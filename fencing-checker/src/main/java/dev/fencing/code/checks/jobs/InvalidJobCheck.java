@@ -33,7 +33,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
     /**
      * Why startup fails, as the end of a sentence, and what to change.
      *
-     * @param isCertain false if an aspect that the checks do not see would make the application start
+     * @param isCertain false if an aspect that the checks do not see would give the bean a proxy, so that it starts
      */
     record Refusal(String reason, String fix, boolean isCertain) {
         Refusal(String reason, String fix) {
@@ -43,7 +43,9 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
 
     private static final Set<String> SKIPPED_RESULTS = Set.of("void", "Void", "boolean", "Boolean", "Optional");
 
-    private static final Pattern DURATION = Pattern.compile("\\+?(?:\\d++|\\(?(?:\\s?\\d++(?:[mun]s|[dhms]))++\\)?)");
+    private static final Pattern DURATION = Pattern.compile("\\+?(?:0++|\\(?(?:\\s?\\d++(?:[mun]s|[dhms]))++\\)?)");
+
+    private static final Pattern WITHOUT_UNIT = Pattern.compile("\\+?0*+\\d++");
 
     private static final Pattern LITERAL = Pattern.compile("'[^']*+'|\"[^\"]*+\"");
     private static final Pattern EXPRESSION = Pattern.compile("#\\{([^{}]*+)}");
@@ -53,6 +55,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
         return signature()
                 .or(this::name)
                 .or(this::durations)
+                .or(this::parameters)
                 .or(this::combination)
                 .or(this::subclass);
     }
@@ -123,6 +126,12 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
             if (text.isEmpty() || text.contains("${")) {
                 continue;
             }
+            if (WITHOUT_UNIT.matcher(text).matches()) {
+                String start = element + " = \"" + text;
+                return refuse(
+                        element + " is \"" + text + "\", which has no unit",
+                        "Write " + start + "s\" for seconds, or " + start + "ms\" for milliseconds.");
+            }
             boolean mayBeZero = element.equals("minInterval") || element.equals("maxWait");
             if (!isDuration(text) || (!mayBeZero && text.chars().noneMatch(c -> c >= '1' && c <= '9'))) {
                 return refuse(
@@ -140,6 +149,21 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
         } catch (DateTimeParseException invalid) {
             return false;
         }
+    }
+
+    private Optional<Refusal> parameters() {
+        if (!job.omitsIfTaken() || !new JobAdvice(graph).takesData(job.member())) {
+            return Optional.empty();
+        }
+        String reason = "it has parameters and no ifTaken, so a skipped call could lose its work";
+        String wait = "ifTaken = FencedJob.IfTaken.WAIT";
+        String skip = "ifTaken = FencedJob.IfTaken.SKIP if all calls with one name do the same work.";
+        if (job.resumesAfterCrash()) {
+            // Such a job cannot wait or throw.
+            return refuse(reason, "Set " + skip + " Otherwise, put what differs into the name first.");
+        }
+        // A listener that skips can lose a message, even if its duplicate does the same work.
+        return refuse(reason, job.isListener(graph) ? "Set " + wait + "." : "Set " + wait + ", or " + skip);
     }
 
     private Optional<Refusal> combination() {
@@ -163,7 +187,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
                 .of(job.member())
                 .filter(each -> !job.keepsTransactions() && each.names(Propagation.NOT_SUPPORTED, Propagation.NEVER))
                 .map(any -> new Refusal(
-                        "its @Transactional asks for no transaction, but a job runs in one by default",
+                        "its @Transactional asks for no transaction, but the job runs in one",
                         "Set transactions = FencedJob.Transactions.EACH."));
     }
 

@@ -13,7 +13,10 @@ import java.util.Set;
 /** A reason why a job gets no lease. {@code message} is a sentence without its period. */
 record JobProblem(Member member, Rule rule, Span at, String message, String fix) {
 
-    /** Reports it, as an error if the job writes some tables. {@code writes} then joins the first to the message. */
+    /**
+     * Reports it, as an unfenced write if the job writes some tables. {@code writes} then joins the first to the
+     * message.
+     */
     void report(Set<FencedTable> tables, String writes, FileFindings findings) {
         TableName table = tables.stream()
                 .map(FencedTable::name)

@@ -2,6 +2,7 @@ package dev.fencing.code.checks.jobs;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.FencedJobMethods;
+import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -42,7 +43,18 @@ record JobSettings(ProgramIndex module, Member member, Annotation annotation, Kn
     }
 
     String ifTaken() {
-        return Attribute.constants(annotation, "ifTaken").stream().findFirst().orElse("SKIP");
+        return statedIfTaken().orElse("SKIP");
+    }
+
+    /** Whether the job makes no choice. {@code IfTaken.DEFAULT} is none. */
+    boolean omitsIfTaken() {
+        return statedIfTaken().isEmpty();
+    }
+
+    private Optional<String> statedIfTaken() {
+        return Attribute.constants(annotation, "ifTaken").stream()
+                .filter(constant -> !constant.equals("DEFAULT"))
+                .findFirst();
     }
 
     boolean resumesAfterCrash() {
@@ -68,6 +80,10 @@ record JobSettings(ProgramIndex module, Member member, Annotation annotation, Kn
 
     boolean maySkip() {
         return skipsAtOnce() || (!ifTaken().equals("THROW") && isSet("minInterval"));
+    }
+
+    boolean isListener(CallGraph graph) {
+        return graph.methodAnnotations(member).anyMatch(BackgroundWork::isListener);
     }
 
     /** Returns the text of an element, placeholders included; nothing if it is a constant that is out of sight. */

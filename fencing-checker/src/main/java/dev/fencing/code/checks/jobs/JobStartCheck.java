@@ -3,6 +3,7 @@ package dev.fencing.code.checks.jobs;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.advice.JobAdvice;
 import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
@@ -124,7 +125,8 @@ public final class JobStartCheck {
             String message = "The @FencedJob " + PathMessages.name(member)
                     + " stops the application at startup, because " + refusal.reason();
             Set<FencedTable> tables = paths.tables(member).isEmpty() ? withPredicate(member) : paths.tables(member);
-            JobProblem problem = new JobProblem(member, Rule.InvalidJob, job.span(), message, refusal.fix());
+            Rule rule = refusal.isCertain() ? Rule.InvalidJob : Rule.UnproxiedJob;
+            JobProblem problem = new JobProblem(member, rule, job.span(), message, refusal.fix());
             problem.report(
                     refusal.isCertain() ? tables : Set.of(), ". It is therefore no valid job, but writes", findings);
             if (refusal.isCertain()) {
@@ -190,7 +192,8 @@ public final class JobStartCheck {
         // A job that does several transactions, or is called by the method, cannot become the annotation.
         Optional<String> annotate = start.call()
                 .filter(name -> here && name.equals("runIfFree"))
-                .map(any -> "replace runIfFree with @FencedJob on the method.");
+                .map(any -> "replace runIfFree with " + new JobAdvice(graph).inPlaceOfRunIfFree(member)
+                        + " on the method.");
         String fix = switch (opener) {
             case METHOD_ANNOTATION ->
                 annotate.orElse("remove @Transactional from the method"

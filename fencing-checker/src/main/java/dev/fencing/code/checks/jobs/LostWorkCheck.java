@@ -5,7 +5,6 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.JobAdvice;
 import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Brokers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
@@ -34,10 +33,20 @@ final class LostWorkCheck {
     }
 
     Optional<Problem> check(JobSettings job) {
-        return acknowledgement(job)
-                .or(() -> new JobAdvice(graph).takesData(job.member())
-                        ? constantName(job).or(() -> skippingListener(job))
-                        : taskWithState(job));
+        return acknowledgement(job).or(() -> droppedCall(job));
+    }
+
+    private Optional<Problem> droppedCall(JobSettings job) {
+        if (!new JobAdvice(graph).takesData(job.member())) {
+            return taskWithState(job);
+        }
+        // A job with parameters and no ifTaken is invalid, which has its own finding.
+        return job.omitsIfTaken() ? Optional.empty() : constantName(job).or(() -> skippingListener(job));
+    }
+
+    /** A job that states SKIP or STAND_BY has accepted that calls are dropped. One that waits has not. */
+    private static boolean skipsUnasked(JobSettings job) {
+        return job.maySkip() && (job.omitsIfTaken() || !job.skipsAtOnce());
     }
 
     private Optional<Problem> acknowledgement(JobSettings job) {
@@ -62,7 +71,7 @@ final class LostWorkCheck {
 
     private Optional<Problem> constantName(JobSettings job) {
         return job.text("value")
-                .filter(name -> job.maySkip() && !name.contains("#{"))
+                .filter(name -> skipsUnasked(job) && !name.contains("#{"))
                 .flatMap(name -> problem(
                         job,
                         "has parameters and a constant name, so a call can be skipped because of a run with other"
@@ -73,7 +82,7 @@ final class LostWorkCheck {
     /** The fields that a caller sets in a prototype bean are the arguments of its job. */
     private Optional<Problem> taskWithState(JobSettings job) {
         Known task = job.member().in();
-        if (!job.maySkip()
+        if (!skipsUnasked(job)
                 || job.text("value").filter(name -> !name.contains("#{")).isEmpty()
                 || !isPrototype(task)) {
             return Optional.empty();
@@ -114,17 +123,13 @@ final class LostWorkCheck {
     }
 
     private Optional<Problem> skippingListener(JobSettings job) {
-        return isSkippingListener(job)
+        return job.skipsAtOnce() && job.isListener(graph)
                 ? problem(
                         job,
                         "is a listener with ifTaken = " + job.ifTaken() + ", so a redelivered message is acknowledged"
                                 + " while its first consumer may still fail.",
                         "Set ifTaken = FencedJob.IfTaken.WAIT.")
                 : Optional.empty();
-    }
-
-    private boolean isSkippingListener(JobSettings job) {
-        return job.skipsAtOnce() && graph.methodAnnotations(job.member()).anyMatch(BackgroundWork::isListener);
     }
 
     /** Returns the members that acknowledge, themselves or through their callees. The search starts at those calls. */

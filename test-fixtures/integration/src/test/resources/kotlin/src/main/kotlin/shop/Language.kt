@@ -150,7 +150,7 @@ class KotlinDesk(private val accounts: Accounts) {
 
 @Service
 class Leased(private val accounts: Accounts, private val jdbc: JdbcTemplate) {
-    @FencedJob("all", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP) // expect: LostWork
+    @FencedJob("all", transactions = FencedJob.Transactions.ONE, ifTaken = FencedJob.IfTaken.SKIP)
     fun all(limit: Long = 5) {
         accounts.findAll().asSequence().filter { it.id > limit }.map { accounts.save(it) }.toList()
         accounts.findAll().chunked(10) { accounts.deleteAll(it) }
@@ -158,6 +158,18 @@ class Leased(private val accounts: Accounts, private val jdbc: JdbcTemplate) {
         accounts.dropIf(1) { true }
         jdbc.update("UPDATE account SET balance = $limit WHERE id = ?", 1)
     }
+
+    @FencedJob("one", transactions = FencedJob.Transactions.ONE) // expect: InvalidJob
+    fun withoutIfTaken(limit: Long = 5) = println(limit)
+
+    @FencedJob("run", transactions = FencedJob.Transactions.ONE)
+    fun run(vararg arguments: String) = println(arguments.size)
+
+    @FencedJob("event", transactions = FencedJob.Transactions.ONE)
+    fun started(event: org.springframework.context.event.ContextRefreshedEvent) = println(event)
+
+    @FencedJob("bare", transactions = FencedJob.Transactions.ONE, minInterval = "90") // expect: InvalidJob
+    fun withoutUnit() = println()
 
     @FencedJob("suspending", transactions = FencedJob.Transactions.ONE) // expect: InvalidJob
     suspend fun suspending() {

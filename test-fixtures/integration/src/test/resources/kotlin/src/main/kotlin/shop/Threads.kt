@@ -54,7 +54,7 @@ class Threads(private val accounts: Accounts, private val writer: GoodWriter) {
         kotlin.concurrent.thread { writer.run() } // expect: UnfencedWrite
     }
 
-    @FencedJob("anonymous", transactions = EACH, ifTaken = FencedJob.IfTaken.SKIP) // expect: LostWork
+    @FencedJob("anonymous", transactions = EACH, ifTaken = FencedJob.IfTaken.SKIP)
     fun anonymous(pool: java.util.concurrent.Executor) {
         pool.execute(object : Runnable {
             override fun run() = accounts.deleteById(7) // expect: UnfencedWrite
