@@ -1,9 +1,10 @@
 package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.internal.startup.TestRunners;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -20,9 +21,15 @@ final class TestSettings {
 
     private static final String ALLOW_FIXTURES = "fencing.test.allow-fixtures";
 
-    /** Where Maven, Gradle and IntelliJ put the files of {@code src/test/resources}. None packages these folders. */
-    private static final List<String> TEST_OUTPUT =
-            List.of("test-classes", "build/resources/test", "out/test/resources");
+    /**
+     * Patterns of the folders where build tools and IDEs put the files of {@code src/test/resources}. None is packaged.
+     */
+    private static final List<String> TEST_OUTPUT = List.of(
+            "test-classes", // Maven, and every IDE in a Maven project
+            "build/resources/test", // Gradle
+            "bin/test", // Eclipse and VS Code in a Gradle project
+            "out/test/[^/]+", // IntelliJ: resources, or the name of a module
+            "build/test/classes"); // NetBeans
 
     private TestSettings() {}
 
@@ -58,8 +65,9 @@ final class TestSettings {
 
     private static boolean isTestOutput(ClassPathResource file) {
         try {
-            Path path = file.getFile().toPath();
-            return TEST_OUTPUT.stream().anyMatch(folder -> path.endsWith(Path.of(folder, file.getPath())));
+            String path = file.getFile().getPath().replace(File.separatorChar, '/');
+            return TEST_OUTPUT.stream()
+                    .anyMatch(folder -> path.matches(".*/" + folder + "/" + Pattern.quote(file.getPath())));
         } catch (IOException inJar) {
             return false;
         }
