@@ -16,6 +16,8 @@ import java.lang.annotation.Target;
  * because values that were read before the lease was taken may be stale. Every exception reaches the caller unchanged,
  * unless the lease was lost. A run that has lost its lease always throws.
  *
+ * <p>In a test whose context has no {@code DataSource}, the method is a plain call, without a lease or a transaction.
+ *
  * <p>Durations are written as in {@code 30s}, {@code 5m} or {@code PT1H}, and may be {@code ${property}} placeholders.
  * A number other than 0 needs its unit, which may follow a placeholder, as in {@code ${property}ms}.
  *

@@ -5,6 +5,7 @@ import dev.fencing.runtime.internal.jdbc.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.util.ClassUtils;
@@ -34,13 +35,11 @@ final class DatabaseProbe {
             settings.setPropertyValue(FAIL_FAST, true);
         }
         try (Connection connection = pool.getConnection()) {
-            if (connection == null || connection.getMetaData() == null) {
-                throw new SQLException("The DataSource is a mock.");
-            }
+            refuseMock(connection);
             var unused = Dialect.of(connection);
         } catch (SQLException e) {
             throw new UnusableDatabaseException("The database cannot be reached.", e);
-        } catch (UnsupportedDatabaseException e) {
+        } catch (UnsupportedDatabaseException | UnusableDatabaseException e) {
             throw e;
         } catch (RuntimeException noTenant) {
             // StartupPool chooses a tenant for a routing pool, and throws for any other.
@@ -48,6 +47,13 @@ final class DatabaseProbe {
             if (waits) {
                 settings.setPropertyValue(FAIL_FAST, false);
             }
+        }
+    }
+
+    static void refuseMock(@Nullable Connection connection) throws SQLException {
+        if (connection == null || connection.getMetaData() == null) {
+            throw new UnusableDatabaseException(
+                    "The DataSource is a mock. In a test without any, a @FencedJob is a plain call.", null);
         }
     }
 

@@ -43,7 +43,8 @@ final class FencingInitializer implements ApplicationContextInitializer<Configur
             @Override
             public FencedJobs getObject() {
                 return jobs.getIfAvailable(() -> {
-                    throw new MissingRuntimeException(FencedJobs.class, context.getEnvironment());
+                    throw new MissingRuntimeException(
+                            FencedJobs.class, context.getBeanFactory(), context.getEnvironment());
                 });
             }
         });

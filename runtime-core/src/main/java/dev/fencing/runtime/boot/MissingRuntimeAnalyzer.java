@@ -5,8 +5,8 @@ import dev.fencing.runtime.spring.FencedTransactions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
@@ -34,11 +34,14 @@ final class MissingRuntimeAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDef
         // If a bean of the type exists, the runtime is not the problem: the injection is ambiguous or has a qualifier.
         if (type == null
                 || (type != FencedJobs.class && type != FencedTransactions.class)
-                || !(beans instanceof ListableBeanFactory defined)
+                || !(beans instanceof ConfigurableListableBeanFactory defined)
                 || BeanFactoryUtils.beanNamesForTypeIncludingAncestors(defined, type, true, false).length > 0) {
             return null;
         }
-        MissingRuntimeException missing = new MissingRuntimeException(type, environment);
+        // The failed context has by now forgotten the pools that were registered as objects.
+        MissingRuntimeException missing = cause instanceof MissingRuntimeException known
+                ? known
+                : new MissingRuntimeException(type, defined, environment);
         return new FailureAnalysis(missing.description(), missing.remedy(), cause);
     }
 }

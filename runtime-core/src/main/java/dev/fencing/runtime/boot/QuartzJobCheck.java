@@ -80,9 +80,9 @@ final class QuartzJobCheck implements SmartInitializingSingleton {
     private Optional<Exception> runtimeProblem() {
         if (beans.getBeanProvider(FencedJobs.class).stream().findAny().isEmpty()) {
             // A test slice may lack the runtime, as with a bean's job.
-            return TestSettings.allowFixtures(context.getEnvironment())
+            return TestSettings.allowFixtures(context.getEnvironment()) || InternalAccess.isTestWithoutDataSource(beans)
                     ? Optional.empty()
-                    : Optional.of(new MissingRuntimeException(FencedJobs.class, context.getEnvironment()));
+                    : Optional.of(new MissingRuntimeException(FencedJobs.class, beans, context.getEnvironment()));
         }
         return beans.getBeanProvider(RuntimeStart.class).stream().findAny().flatMap(RuntimeStart::unexpectedFailure);
     }

@@ -9,6 +9,7 @@ import dev.fencing.runtime.internal.jdbc.NoDatabase;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import dev.fencing.runtime.internal.startup.TestRunners;
 import dev.fencing.runtime.spring.FencedTransactions;
+import dev.fencing.runtime.spring.InternalAccess;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,13 +30,15 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
  * Lets these applications start even if a bean of the runtime cannot be created:
  *
  * <ul>
- *   <li>a test with {@code allow-fixtures} that has no pool, no reachable database or an unsupported one;
+ *   <li>a test that has no pool;
+ *   <li>a test with {@code allow-fixtures} that has no reachable database or an unsupported one;
  *   <li>a training run, which exits before its timers start;
  *   <li>an application whose only jobs are Quartz classes, which it may never schedule. {@link QuartzJobCheck} stops it
  *       if it has scheduled one.
  * </ul>
  *
- * <p>The bean is then built on {@link NoDatabase}, so it can be injected, and each job throws.
+ * <p>The bean is then built on {@link NoDatabase}, so it can be injected, and each job throws. Only in a test without a
+ * pool is a {@code @FencedJob} a plain call.
  */
 final class RuntimeStart {
 
@@ -71,10 +74,8 @@ final class RuntimeStart {
                 if (!isExpected(e) && !(hasOnlyQuartzJobs && mayStayIdle(e))) {
                     throw e;
                 }
-                pool = new RefusingPool(e);
+                pool = withoutDatabase(e);
                 absent = pool;
-                System.getLogger(StartupCheck.class.getName())
-                        .log(Level.WARNING, pool.refusal().getMessage());
             }
         }
         return standIn.create(pool);
@@ -115,8 +116,24 @@ final class RuntimeStart {
         return FencedTransactions.of(new DataSourceTransactionManager(pool), pool);
     }
 
+    private RefusingPool withoutDatabase(Exception cause) {
+        if (InternalAccess.isTestWithoutDataSource(beans)) {
+            // The first plain call of a job is logged instead.
+            return new RefusingPool(
+                    "Fencing has started without a database, because this test has no DataSource."
+                            + " Only a @FencedJob works without one. Mock this bean, or give the test a database.",
+                    cause);
+        }
+        RefusingPool pool = new RefusingPool(
+                "Fencing has started without a database, so every job throws until the application is restarted.",
+                cause);
+        System.getLogger(StartupCheck.class.getName())
+                .log(Level.WARNING, pool.refusal().getMessage());
+        return pool;
+    }
+
     private boolean isExpected(Exception failure) {
-        return isTrainingRun || (isTest && showsNoDatabase(failure));
+        return isTrainingRun || (showsNoDatabase(failure) && (isTest || InternalAccess.isTestWithoutDataSource(beans)));
     }
 
     /**
@@ -136,16 +153,18 @@ final class RuntimeStart {
     }
 
     private static final class RefusingPool extends AbstractDataSource implements NoDatabase {
+        private final String message;
         private final Exception cause;
 
-        RefusingPool(Exception cause) {
+        RefusingPool(String message, Exception cause) {
+            this.message = message;
             this.cause = cause;
         }
 
         @Override
         public IllegalStateException refusal() {
             return new IllegalStateException(
-                    "Fencing has started without a database, so every job throws until the application is restarted. The cause: "
+                    message + " The cause: "
                             + NestedExceptionUtils.getMostSpecificCause(cause).getMessage(),
                     cause);
         }

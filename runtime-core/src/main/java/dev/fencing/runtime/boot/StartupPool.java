@@ -27,7 +27,7 @@ final class StartupPool extends DelegatingDataSource {
     /** Returns nothing if the pool serves this thread. */
     static Optional<StartupPool> ifNeeded(DataSource pool) throws SQLException {
         try (Connection connection = pool.getConnection()) {
-            connection.getMetaData(); // a lazy proxy asks its pool only now
+            DatabaseProbe.refuseMock(connection); // a lazy proxy asks its pool only now
             return Optional.empty();
         } catch (RuntimeException noTenant) {
             if (!pool.isWrapperFor(AbstractRoutingDataSource.class)) {

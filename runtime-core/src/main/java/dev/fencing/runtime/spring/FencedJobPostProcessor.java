@@ -33,7 +33,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Runs the {@code @FencedJob} methods of beans through the {@link FencedJobs} bean. It stops startup if such a method
- * could run unfenced. Every Boot application has it; in others, {@code @Import} this class.
+ * could run unfenced, except in a test without any {@code DataSource}, where a job is a plain call. Every Boot
+ * application has it; in others, {@code @Import} this class.
  */
 public final class FencedJobPostProcessor
         implements BeanPostProcessor, SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton, Ordered {
@@ -44,6 +45,7 @@ public final class FencedJobPostProcessor
     private final SingletonSupplier<String> application;
     private final EarlyProxies earlyProxies;
     private final JobRecovery recovery;
+    private final PlainCalls plainCalls;
     private final @Nullable UnproxiedQuartzJobs quartz;
     private final AtomicBoolean hasSeenJob = new AtomicBoolean();
 
@@ -58,6 +60,7 @@ public final class FencedJobPostProcessor
         this.application = SingletonSupplier.of(() -> JobOwners.application(context));
         this.earlyProxies = new EarlyProxies(beans);
         this.recovery = new JobRecovery(context);
+        this.plainCalls = new PlainCalls(beans);
         this.quartz = ClassUtils.isPresent("org.quartz.Scheduler", getClass().getClassLoader())
                 ? new UnproxiedQuartzJobs(beans)
                 : null;
@@ -107,7 +110,8 @@ public final class FencedJobPostProcessor
 
     /**
      * Stops startup if a bean with a {@code @FencedJob} method has bypassed this post-processor, or if there is such a
-     * bean but no {@code FencedJobs} bean. A test that allows fixtures may lack the latter.
+     * bean but no {@code FencedJobs} bean. A test that allows fixtures or has no {@code DataSource} may lack the
+     * latter.
      */
     @Override
     public void afterSingletonsInstantiated() {
@@ -120,7 +124,7 @@ public final class FencedJobPostProcessor
             if (JobProxy.hasJobAdvice(bean)) {
                 JobProxy.restoreEntry(bean);
                 declared.addAll(JobProxy.interceptor(bean).orElseThrow().jobs());
-            } else {
+            } else if (!plainCalls.apply()) {
                 throw new IllegalStateException(
                         "The @FencedJob methods of the bean " + name + " would run unfenced, because"
                                 + " it was registered as a finished object, or created early for a post-processor."
@@ -130,6 +134,9 @@ public final class FencedJobPostProcessor
         LaterBeans.types(beans).forEach(this::requireChoices);
         if (quartz != null) {
             quartz.start(context);
+        }
+        if (!declared.isEmpty() && plainCalls.apply()) {
+            return;
         }
         if (!declared.isEmpty()
                 && allowsFixtures()
@@ -173,7 +180,7 @@ public final class FencedJobPostProcessor
             JobMethod job = read(method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type)));
             methods.put(method, new BeanJob(name, bean, job, jobs::obtain, application::obtain));
         }
-        proxy.add(new JobInterceptor(type, methods, beans, recovery, this::joinsTestTransaction));
+        proxy.add(new JobInterceptor(type, methods, beans, recovery, this::joinsTestTransaction, plainCalls));
         return proxy.bean();
     }
 
@@ -219,7 +226,8 @@ public final class FencedJobPostProcessor
     private JobMethod read(Method method, Supplier<JobMethod> settings) {
         JobMethod job = namingMethodOnFailure(method, settings);
         for (String referenced : job.name().beans()) {
-            if (!beans.containsBean(referenced)) {
+            // A plain call does not evaluate the name.
+            if (!beans.containsBean(referenced) && !plainCalls.mayApply()) {
                 throw invalid(method, "Its name refers to the bean " + referenced + ", which does not exist.");
             }
         }

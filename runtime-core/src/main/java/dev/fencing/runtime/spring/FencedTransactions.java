@@ -196,6 +196,10 @@ public final class FencedTransactions {
         transaction.manager().commit(status);
     }
 
+    boolean hasDatabase() {
+        return !(transaction.dataSource() instanceof NoDatabase);
+    }
+
     /** Throws if the application has started without the runtime's database or transaction manager. */
     void requireDatabase() {
         if (transaction.dataSource() instanceof NoDatabase absent) {

@@ -1,6 +1,8 @@
 package dev.fencing.runtime.spring;
 
-/** Lets the Boot integration check a job that is no bean. Not part of the API. */
+import org.springframework.beans.factory.ListableBeanFactory;
+
+/** What the Boot integration needs of this package. Not part of the API. */
 public final class InternalAccess {
 
     private InternalAccess() {}
@@ -8,5 +10,10 @@ public final class InternalAccess {
     /** Throws if the jobs of a class cannot run. It does not initialize the class. */
     public static void check(FencedJobPostProcessor jobs, Class<?> type) {
         jobs.check(type);
+    }
+
+    /** Whether a test runner on this thread is starting a context that has no pool, so that jobs are plain calls. */
+    public static boolean isTestWithoutDataSource(ListableBeanFactory beans) {
+        return new PlainCalls(beans).mayApply();
     }
 }

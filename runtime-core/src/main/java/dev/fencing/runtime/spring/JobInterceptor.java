@@ -27,18 +27,21 @@ final class JobInterceptor implements MethodInterceptor {
     private final BeanFactory beans;
     private final JobRecovery recovery;
     private final BooleanSupplier joinsTestTransaction;
+    private final PlainCalls plainCalls;
 
     JobInterceptor(
             Class<?> type,
             Map<Method, BeanJob> methods,
             BeanFactory beans,
             JobRecovery recovery,
-            BooleanSupplier joinsTestTransaction) {
+            BooleanSupplier joinsTestTransaction,
+            PlainCalls plainCalls) {
         this.type = type;
         this.methods = Map.copyOf(methods);
         this.beans = beans;
         this.recovery = recovery;
         this.joinsTestTransaction = joinsTestTransaction;
+        this.plainCalls = plainCalls;
     }
 
     @Override
@@ -46,6 +49,9 @@ final class JobInterceptor implements MethodInterceptor {
         BeanJob declared = methods.get(AopUtils.getMostSpecificMethod(invocation.getMethod(), type));
         if (declared == null) {
             return invocation.proceed();
+        }
+        if (plainCalls.apply()) {
+            return plainCalls.proceed(invocation);
         }
         JobMethod job = declared.method();
         String name = job.name().evaluate(invocation.getArguments(), beans);
