@@ -71,8 +71,9 @@ public final class Main implements Callable<Integer> {
             subcommands(arguments).forEach(command::addSubcommand);
             command.setOut(terminal.out())
                     .setErr(terminal.err())
-                    .setParameterExceptionHandler((wrong, ignored) -> terminal.fail(usageError(wrong)))
-                    .setExecutionExceptionHandler((failure, ignored, parsed) -> fail(failure, terminal));
+                    .setParameterExceptionHandler(
+                            (wrong, ignored) -> terminal.fail(withoutUrls(usageError(wrong), arguments)))
+                    .setExecutionExceptionHandler((failure, ignored, parsed) -> fail(failure, terminal, arguments));
             Stream.concat(Stream.of(command), command.getSubcommands().values().stream())
                     .forEach(each -> each.getCommandSpec()
                             .version("Fencing " + version())
@@ -131,9 +132,21 @@ public final class Main implements Callable<Integer> {
         return wrong.getMessage() + "; see --help.";
     }
 
-    private static int fail(Throwable failure, Terminal terminal) {
+    /** A message may quote a wrong argument, which may be a misplaced URL with its password. */
+    private static String withoutUrls(String message, String[] arguments) {
+        String shown = message;
+        for (String argument : arguments) {
+            int url = argument.indexOf("jdbc:");
+            if (url >= 0) {
+                shown = shown.replace(argument.substring(url), "<URL>");
+            }
+        }
+        return shown;
+    }
+
+    private static int fail(Throwable failure, Terminal terminal, String... arguments) {
         if (failure instanceof ConfigurationException invalid) {
-            return terminal.fail(invalid.onCommandLine());
+            return terminal.fail(withoutUrls(invalid.onCommandLine(), arguments));
         }
         if (failure instanceof DeclarationException) {
             return terminal.fail(String.valueOf(failure.getMessage()));

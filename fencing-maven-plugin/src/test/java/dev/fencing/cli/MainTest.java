@@ -372,6 +372,22 @@ final class MainTest {
                 .doesNotContain("hunter2");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s",
+                "verify-database --ulr=%s --url jdbc:none:db",
+                "verify-database --user --url=%s",
+                "verify-database --url jdbc:none:db --url %s",
+                "reset-epochs --url jdbc:none:db --gap %s",
+                "check --url=%s"
+            })
+    void aUsageErrorHidesAMisplacedUrl(String arguments) {
+        run(2, arguments.formatted("jdbc:none://app:hunter2@db/shop"));
+
+        assertThat(errors).isNotBlank().doesNotContain("hunter2");
+    }
+
     private String run(int expectedExit, String arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();

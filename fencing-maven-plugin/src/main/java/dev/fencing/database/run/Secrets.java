@@ -15,10 +15,18 @@ final class Secrets {
 
     private static final String KEY = "(?i)(?:password\\d?|pwd|secret|token)\\s*=\\s*";
 
-    /** A property, with either separator or in braces; {@code //user:password@}; Oracle's {@code user/password@}. */
+    /**
+     * A property in a query, which ends at the next one; a property in another form, whose end only the driver knows;
+     * {@code //user:password@}, in which the password is no port; Oracle's {@code user/password@}.
+     */
     private static final List<Pattern> IN_URL = Stream.of(
-                    KEY + "([^&]+)", KEY + "\\{(.+)}", "//[^/:]*:([^=]+|[^/]+)@", ":[^/:]+/(.+)@")
-            .map(Pattern::compile)
+                    KEY + "([^&]+)",
+                    KEY + "\\{(.+)}",
+                    "^[^?]*?[;(,]\\s*" + KEY + "(.+)",
+                    "//[^/:]*:([^=]+|[^/]+)@",
+                    "//[^/:]*:(?!\\d+[/,])(.+)@",
+                    ":[^/:]+/(.+)@")
+            .map(pattern -> Pattern.compile(pattern, Pattern.DOTALL))
             .toList();
 
     private Secrets() {}
@@ -30,18 +38,25 @@ final class Secrets {
             pattern.matcher(url).results().map(match -> match.group(1)).forEach(secret -> {
                 secrets.add(secret);
                 secrets.add(decoded(secret));
-                // A driver that misreads the URL quotes only the part up to some delimiter.
-                secrets.addAll(List.of(secret.split("[:/@?&;,#()]", -1)));
+                // A driver that misreads the URL quotes only the part up to some delimiter, and H2 escapes characters.
+                secrets.addAll(List.of(secret.split("\\P{Alnum}+", -1)));
             });
         }
         String any = Stream.concat(Stream.of(url), secrets.stream())
                 .filter(secret -> !secret.isEmpty())
                 .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(Pattern::quote)
+                .map(Secrets::pattern)
                 .collect(Collectors.joining("|"));
         return Pattern.compile(any, Pattern.CASE_INSENSITIVE)
                 .matcher(message)
                 .replaceAll(match -> match.group().equals(url) ? "<fencing.url>" : "***");
+    }
+
+    /** Hiding a short part inside other words would garble the message, and so give that part away. */
+    private static String pattern(String secret) {
+        return secret.length() < 4
+                ? "(?<!\\p{Alnum})" + Pattern.quote(secret) + "(?!\\p{Alnum})"
+                : Pattern.quote(secret);
     }
 
     private static String decoded(String secret) {

@@ -19,6 +19,11 @@ class SecretsTest {
             jdbc:mysql://(host=db,password=hunter2)/shop        | hunter2
             jdbc:h2:shop;PASSWORD=hunter2;MODE=MySQL            | HUNTER2
             jdbc:sqlserver://db;password={hun;ter2};user=app    | hun;ter2
+            jdbc:mysql://address=(host=db)(password=a&hunter2)  | hunter2
+            jdbc:mysql://app:a=b/hunter2@db/shop                | hunter2
+            jdbc:mysql://app:hunter2 b@db/shop                  | hunter2
+            jdbc:h2:shop;PASSWORD=a&hunter2                     | hunter2
+            jdbc:h2:shop;PASSWORD=hunter2"ä                     | hunter2
             jdbc:oracle:thin:app/hunter2@db:1521/shop           | hunter2
             """)
     void redactsTheUrlAndAnyQuotedPartOfItsPassword(String url, String quoted) {

@@ -72,6 +72,10 @@ final class RuntimeStart {
                 return real.create();
             } catch (SQLException | RuntimeException e) {
                 if (!isExpected(e) && !(hasOnlyQuartzJobs && mayStayIdle(e))) {
+                    Optional<RuntimeException> withoutUrl = QuotedUrls.hide(e);
+                    if (withoutUrl.isPresent()) {
+                        throw withoutUrl.get();
+                    }
                     throw e;
                 }
                 pool = withoutDatabase(e);
@@ -83,7 +87,9 @@ final class RuntimeStart {
 
     /** Returns why jobs cannot run, unless they can, or this start does not need them. */
     Optional<Exception> unexpectedFailure() {
-        return Optional.ofNullable(absent).map(pool -> pool.cause).filter(cause -> !isExpected(cause));
+        return Optional.ofNullable(absent)
+                .filter(pool -> !isExpected(pool.cause))
+                .map(RefusingPool::shown);
     }
 
     /** Returns a bean that another one needs. Spring does not record a provider's bean for the order of shutdown. */
@@ -165,8 +171,12 @@ final class RuntimeStart {
         public IllegalStateException refusal() {
             return new IllegalStateException(
                     message + " The cause: "
-                            + NestedExceptionUtils.getMostSpecificCause(cause).getMessage(),
-                    cause);
+                            + NestedExceptionUtils.getMostSpecificCause(shown()).getMessage(),
+                    shown());
+        }
+
+        Exception shown() {
+            return QuotedUrls.hide(cause).map(Exception.class::cast).orElse(cause);
         }
 
         @Override
