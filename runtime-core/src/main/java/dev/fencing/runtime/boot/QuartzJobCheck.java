@@ -125,14 +125,31 @@ final class QuartzJobCheck implements SmartInitializingSingleton {
 
     private static boolean has(Scheduler scheduler, Class<?> job) throws SchedulerException {
         for (JobKey key : scheduler.getJobKeys(GroupMatcher.anyJobGroup())) {
-            JobDetail detail = scheduler.getJobDetail(key);
-            if (detail != null
-                    && job.equals(detail.getJobClass())
-                    && !scheduler.getTriggersOfJob(key).isEmpty()) {
+            if (isOfClass(scheduler, key, job) && mayHaveTrigger(scheduler, key)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** A store keeps a job whose class has been deleted. Quartz cannot read that one, and so never runs it. */
+    private static boolean isOfClass(Scheduler scheduler, JobKey key, Class<?> job) {
+        try {
+            JobDetail detail = scheduler.getJobDetail(key);
+            return detail != null && job.equals(detail.getJobClass());
+        } catch (SchedulerException | RuntimeException | LinkageError e) {
+            LOGGER.log(Level.WARNING, "The stored Quartz job " + key + " cannot be read: " + e);
+            return false;
+        }
+    }
+
+    private static boolean mayHaveTrigger(Scheduler scheduler, JobKey key) {
+        try {
+            return !scheduler.getTriggersOfJob(key).isEmpty();
+        } catch (SchedulerException unreadable) {
+            // One trigger whose data has a deleted class hides the others.
+            return true;
+        }
     }
 
     /** Lets a job that is scheduled after the check fail when it runs, which its trigger survives. */

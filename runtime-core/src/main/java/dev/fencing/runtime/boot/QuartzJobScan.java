@@ -4,6 +4,7 @@ import dev.fencing.runtime.spring.FencedJobPostProcessor;
 import dev.fencing.runtime.spring.FencedJobs;
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -81,9 +82,18 @@ final class QuartzJobScan {
         scanner.addIncludeFilter(new AssignableTypeFilter(ClassUtils.resolveClassName(JOB, loader)));
         return packages(registry).stream()
                 .flatMap(root -> scanner.findCandidateComponents(root).stream())
-                .<Class<?>>map(
-                        job -> ClassUtils.resolveClassName(Objects.requireNonNull(job.getBeanClassName()), loader))
-                .filter(FencedJobPostProcessor::appliesTo);
+                .flatMap(job -> ifFenced(Objects.requireNonNull(job.getBeanClassName()), loader).stream());
+    }
+
+    /** A retired job may need a library that is gone, which must not hide the jobs after it. */
+    private static Optional<Class<?>> ifFenced(String name, @Nullable ClassLoader loader) {
+        try {
+            Class<?> job = ClassUtils.forName(name, loader);
+            return FencedJobPostProcessor.appliesTo(job) ? Optional.of(job) : Optional.empty();
+        } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
+            new LogAccessor(QuartzJobScan.class).warn(e, "The Quartz job " + name + " cannot be checked.");
+            return Optional.empty();
+        }
     }
 
     /** Asking {@code AutoConfigurationPackages} would create that bean before all packages are registered. */
