@@ -55,8 +55,8 @@ import org.springframework.transaction.PlatformTransactionManager;
  *
  * <p>Fencing looks for the lease table in the connection's schema, and then in those of
  * {@code spring.flyway.default-schema}, {@code spring.flyway.schemas} and {@code spring.liquibase.default-schema}. On
- * PostgreSQL and H2, it finally looks in all other schemas for a table that the database user may update. It warns if
- * it finds one, and asks you to set {@code lease-table} if it finds several.
+ * PostgreSQL and H2, it finally looks in all other schemas for a table that the database user may update. If it finds
+ * one outside the service's own schema, the application does not start until {@code lease-table} names a table.
  *
  * <p>To replace a default bean, define one of type {@code NamedLeases}, {@code FencedTransactions} or
  * {@code FencedJobs}, or one named {@code fencingLeaseKeeper} or {@code fencingArbiter}. If you replace the arbiter,

@@ -2,7 +2,7 @@ package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.StartupCheck;
 import dev.fencing.runtime.StartupFinding;
-import dev.fencing.runtime.internal.jdbc.Identifier;
+import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -10,15 +10,15 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /**
  * Chooses the service's lease table. Two tables would be two arbiters, so it is always the one that running instances
- * of an earlier release may be using, even if they have only guessed it.
+ * of an earlier release may be using. If they have only guessed it, the user must confirm it.
  */
 final class LeaseTableChoice {
 
@@ -32,7 +32,11 @@ final class LeaseTableChoice {
 
     private LeaseTableChoice() {}
 
-    /** Returns the table's name, or nothing if the service has none yet. */
+    /**
+     * Returns the table's name, or nothing if the service has none yet.
+     *
+     * @throws ForeignLeaseTableException if the table is outside the service's own schema
+     */
     static Optional<String> find(DataSource pool, FencingProperties properties, Environment environment)
             throws SQLException {
         // Validate the name before it is used in SQL.
@@ -47,36 +51,44 @@ final class LeaseTableChoice {
                 properties.ignoredFindings().contains(StartupFinding.MissingPrivilege.class.getSimpleName());
         Optional<String> found =
                 runsWithoutPrivileges ? setup.find(name, migrationSchemas) : setup.findUsable(name, migrationSchemas);
-        Optional<String> ofHibernate =
-                Optional.ofNullable(environment.getProperty(HIBERNATE_SCHEMA)).map(Identifier::unquoted);
-        if (found.equals(Optional.of(name))) {
-            List<String> own = new ArrayList<>(migrationSchemas);
-            // Migrations without a configured schema create the table in the connection's, whatever Hibernate's is.
-            if (properties.createLeaseTable() || !own.isEmpty()) {
-                ofHibernate.ifPresent(own::add);
-            }
-            setup.foundOutside(name, own).ifPresent(LeaseTableChoice::warn);
-        } else {
-            found.ifPresent(table -> log(table, Stream.concat(migrationSchemas.stream(), ofHibernate.stream())));
+        if (!name.contains(".")) {
+            OwnSchemas own = ownSchemas(pool, properties, environment, migrationSchemas);
+            OwnWork.inOwnStatement(pool, connection -> {
+                if (found.isPresent()) {
+                    own.requireOwn(connection, found.get());
+                } else if (properties.createLeaseTable()) {
+                    own.requireOwnForCreation(connection);
+                }
+                return true;
+            });
         }
+        found.filter(table -> !table.equals(name))
+                .ifPresent(table -> LOGGER.log(Level.INFO, "Using the lease table " + table + "."));
         return found;
     }
 
-    private static void log(String table, Stream<String> ownSchemas) {
-        String schema = Identifier.unquoted(table.substring(0, table.lastIndexOf('.')));
-        if (ownSchemas.map(Identifier::unquoted).anyMatch(schema::equalsIgnoreCase)) {
-            LOGGER.log(Level.INFO, "Using the lease table " + table + ".");
-        } else {
-            warn(table);
-        }
+    private static OwnSchemas ownSchemas(
+            DataSource pool, FencingProperties properties, Environment environment, List<String> migrationSchemas) {
+        List<String> configured = new ArrayList<>(migrationSchemas);
+        Optional.ofNullable(environment.getProperty(HIBERNATE_SCHEMA))
+                .filter(schema -> !schema.isBlank())
+                .ifPresent(configured::add);
+        // Migrations without a configured schema create the table in the connection's, whatever Hibernate's is.
+        boolean isMigratedThere = migrationSchemas.isEmpty() && !properties.createLeaseTable();
+        // The runtime itself creates a test's table there, and a routing pool's schemas belong to its tenants.
+        boolean ownsPublic =
+                configured.isEmpty() || isMigratedThere || TestSettings.allowFixtures(environment) || isRouting(pool);
+        boolean isStated = Binder.get(environment)
+                .bind("fencing.runtime.lease-table", String.class)
+                .isBound();
+        return new OwnSchemas(properties.leaseTable(), configured, ownsPublic, isStated);
     }
 
-    private static void warn(String table) {
-        LOGGER.log(
-                Level.WARNING,
-                "Using the lease table " + table + ", which is outside the service's own schema."
-                        + " If another service or environment uses it too, each skips the jobs that the other has run."
-                        + " To keep this table, set fencing.runtime.lease-table=" + table + "."
-                        + " To change tables, stop all instances first, and then name the service's own schema in that property.");
+    private static boolean isRouting(DataSource pool) {
+        try {
+            return pool.isWrapperFor(AbstractRoutingDataSource.class);
+        } catch (SQLException | RuntimeException unknownPool) {
+            return false;
+        }
     }
 }

@@ -70,6 +70,9 @@ final class RuntimeStart {
         if (pool == null) {
             try {
                 return real.create();
+            } catch (ForeignLeaseTableException e) {
+                // The database answers, and an earlier release ran the jobs on it.
+                throw e;
             } catch (SQLException | RuntimeException e) {
                 if (!isExpected(e) && !(hasOnlyQuartzJobs && mayStayIdle(e))) {
                     Optional<RuntimeException> withoutUrl = QuotedUrls.hide(e);

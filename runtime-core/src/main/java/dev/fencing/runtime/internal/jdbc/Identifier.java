@@ -24,7 +24,7 @@ public final class Identifier {
     }
 
     /** Whether the text is a schema's name as {@link #table} accepts it. */
-    static boolean isSchema(String text) {
+    public static boolean isSchema(String text) {
         return NAME.matcher(text).matches() || QUOTED_SCHEMA.matcher(text).matches();
     }
 

@@ -58,29 +58,6 @@ public record LeaseTableSetup(DataSource dataSource) {
                 connection -> find(connection, table, migrationSchemas, name -> mayUpdate(connection, name)));
     }
 
-    /**
-     * Returns a table's name with the schema in which PostgreSQL's search path finds it, unless that is a schema of the
-     * service. Other databases have no such path.
-     *
-     * @param ownSchemas empty for the first schema of the path
-     */
-    public Optional<String> foundOutside(String table, List<String> ownSchemas) throws SQLException {
-        return OwnWork.inOwnStatement(dataSource, connection -> {
-            if (table.contains(".") || !(Dialect.of(connection) instanceof PostgreSql)) {
-                return Optional.empty();
-            }
-            List<String> schemas = schemasWith(connection, table);
-            Optional<String> reached = Jdbc.texts(connection, "SELECT unnest(current_schemas(false))").stream()
-                    .filter(schemas::contains)
-                    .findFirst();
-            List<String> own = ownSchemas.isEmpty() ? List.of(String.valueOf(connection.getSchema())) : ownSchemas;
-            if (reached.isEmpty() || firstOf(own, List.of(reached.get())).isPresent()) {
-                return Optional.empty();
-            }
-            return Optional.of(qualified(connection, reached.get(), table));
-        });
-    }
-
     /** Returns a finding for each kind of write that the database user may not make. No row is changed. */
     public List<StartupFinding> checkWrites(String table) throws SQLException {
         return OwnWork.inOwnStatement(dataSource, connection -> checkWrites(connection, table));
@@ -157,7 +134,7 @@ public record LeaseTableSetup(DataSource dataSource) {
         }
         Optional<String> migrated = firstOf(migrationSchemas, schemas);
         if (migrated.isPresent()) {
-            return Optional.of(qualified(connection, migrated.get(), table));
+            return Optional.of(written(connection, migrated.get()) + "." + table);
         }
         // On MySQL a schema is a database, and any other than the migrations' may belong to another application.
         return hasSchemas(connection) ? guess(connection, table, schemas, isUsable) : Optional.empty();
@@ -175,25 +152,28 @@ public record LeaseTableSetup(DataSource dataSource) {
                 || schemasWith(connection, table).contains(connection.getSchema());
     }
 
-    /** Takes the only usable table of any schema, because instances of earlier releases do that too. */
+    /** Returns the only usable table of any schema, which running instances of earlier releases have taken. */
     private static Optional<String> guess(
             Connection connection, String table, List<String> schemas, Predicate<String> isUsable) throws SQLException {
         List<String> usable = new ArrayList<>();
         for (String schema : schemas) {
-            String name = qualified(connection, schema, table);
-            if (isUsable.test(name)) {
+            Optional<String> name = qualified(connection, schema, table);
+            if (name.isEmpty()) {
+                // No release has started on such a table, so no running instance has guessed it.
+                LOGGER.log(Level.INFO, "Ignoring " + table + " in the schema " + schema + ", which has an odd name.");
+            } else if (isUsable.test(name.get())) {
                 usable.add(schema);
             } else {
-                LOGGER.log(Level.INFO, "Ignoring " + name + ", because the database user may not update it.");
+                LOGGER.log(Level.INFO, "Ignoring " + name.get() + ", because the database user may not update it.");
             }
         }
         if (usable.size() > 1) {
             throw new IllegalStateException("The connection's schema has no table " + table + ", and the schemas "
                     + usable + " each have one. Name the one that running instances use, as in"
-                    + " fencing.runtime.lease-table=" + qualified(connection, usable.get(0), table)
+                    + " fencing.runtime.lease-table=" + written(connection, usable.get(0)) + "." + table
                     + ". For a new service, name a table in its own schema.");
         }
-        return usable.isEmpty() ? Optional.empty() : Optional.of(qualified(connection, usable.get(0), table));
+        return usable.isEmpty() ? Optional.empty() : qualified(connection, usable.get(0), table);
     }
 
     private static boolean mayUpdate(Connection connection, String table) {
@@ -207,10 +187,20 @@ public record LeaseTableSetup(DataSource dataSource) {
         return !(Dialect.of(connection) instanceof MariaDb);
     }
 
-    private static String qualified(Connection connection, String schema, String table) throws SQLException {
+    /** Returns a table's name with a schema of the catalogue, unless {@code lease-table} cannot name that schema. */
+    public static Optional<String> qualified(Connection connection, String schema, String table) throws SQLException {
+        String written = written(connection, schema);
+        return Identifier.isSchema(written) ? Optional.of(written + "." + table) : Optional.empty();
+    }
+
+    private static String written(Connection connection, String schema) throws SQLException {
         String quote = connection.getMetaData().getIdentifierQuoteString();
-        boolean foldsToUpper = connection.getMetaData().storesUpperCaseIdentifiers();
-        return (foldsToUpper ? quote + schema + quote : Identifier.schema(schema, quote)) + "." + table;
+        boolean isReserved = Dialect.of(connection) instanceof PostgreSql
+                && Jdbc.texts(connection, "SELECT word FROM pg_get_keywords() WHERE catcode IN ('R', 'T')")
+                        .contains(schema);
+        return isReserved || connection.getMetaData().storesUpperCaseIdentifiers()
+                ? quote + schema + quote
+                : Identifier.schema(schema, quote);
     }
 
     /** Returns an unquoted name as the catalogue stores it. */
@@ -236,7 +226,8 @@ public record LeaseTableSetup(DataSource dataSource) {
         return schemas;
     }
 
-    private static Optional<String> firstOf(List<String> migrationSchemas, List<String> schemas) {
+    /** Returns the first configured schema that exists, as the catalogue spells it. */
+    public static Optional<String> firstOf(List<String> migrationSchemas, List<String> schemas) {
         for (String configured : migrationSchemas) {
             Optional<String> match = schemas.stream()
                     .filter(configured::equals)
