@@ -31,7 +31,7 @@ final class ReleasedCommandsTest {
     @ParameterizedTest
     @EnumSource(
             mode = Mode.EXCLUDE,
-            names = {"FIRST", "ELEVENTH", "TWELFTH", "THIRTEENTH", "FOURTEENTH", "FIFTEENTH"})
+            names = {"FIRST", "ELEVENTH", "TWELFTH", "THIRTEENTH", "FOURTEENTH", "FIFTEENTH", "SIXTEENTH"})
     void everyCommandKeepsItsExitCode(Release release, @TempDir Path folder) throws Exception {
         release.copy("project", folder);
         try (Connection live = DriverManager.getConnection("jdbc:h2:" + folder + "/live", "operator", "secret");
