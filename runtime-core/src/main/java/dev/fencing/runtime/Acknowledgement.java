@@ -8,9 +8,10 @@ public sealed interface Acknowledgement {
     record Accepted(FencingToken token) implements Acknowledgement {}
 
     /**
-     * The job has been claimed again. Nothing was changed.
+     * The job has been claimed again, its named lease has been revoked, or the database has lost the claim. Nothing was
+     * changed.
      *
-     * @param currentEpoch the epoch of the newest claim
+     * @param currentEpoch the epoch in the job's row, which is greater than the token's only in the first case
      */
     record Superseded(FencingToken token, long currentEpoch) implements Acknowledgement {}
 

@@ -215,7 +215,8 @@ public final class Arbiter {
 
     /**
      * Extends the lease from the database's current time. It never reacquires a job that was completed, released,
-     * rescued or claimed again. An expired lease can be renewed until one of those happens.
+     * rescued or claimed again. An expired lease can be renewed until one of those happens, or until another keeper
+     * revokes it if it is a named one.
      *
      * @throws IllegalStateException during a fenced transaction above READ COMMITTED that a renewal would fail
      */

@@ -49,6 +49,13 @@ public final class FencedOutException extends ExecutionCancelledException {
     }
 
     private static FencedOutException bySuccessor(FencingToken token, long currentEpoch) {
+        if (currentEpoch <= token.epoch()) {
+            return new FencedOutException(
+                    token,
+                    -1,
+                    "no longer held: " + token + " was revoked by another instance after its lease had expired,"
+                            + " or the database has lost the claim in a failover or restore");
+        }
         return new FencedOutException(
                 token, currentEpoch, "superseded: " + token + " was taken over by epoch " + currentEpoch);
     }
@@ -61,7 +68,7 @@ public final class FencedOutException extends ExecutionCancelledException {
         return new FencedOutException(token, -1, "no longer held: " + token + " was deleted");
     }
 
-    /** Returns the conflicting epoch, or empty if the job ended or was deleted without a newer claim. */
+    /** Returns the conflicting epoch, or empty if the claim was lost without a newer one. */
     public OptionalLong storedEpoch() {
         return storedEpoch < 0 ? OptionalLong.empty() : OptionalLong.of(storedEpoch);
     }

@@ -16,7 +16,10 @@ public final class FencingToken {
     private final JobId jobId;
     private final long epoch;
 
-    FencingToken(EpochCounter counter, JobId jobId, long epoch) {
+    /** The text by which the row of a name shows this claim. It is empty for a queued job. */
+    final String ticket;
+
+    FencingToken(EpochCounter counter, JobId jobId, long epoch, String ticket) {
         if (epoch < 1) {
             throw new IllegalArgumentException("The claim of job " + jobId.printable() + " returned epoch " + epoch
                     + ", but epochs start at 1. Check for manual changes to the epoch column.");
@@ -24,6 +27,7 @@ public final class FencingToken {
         this.counter = Objects.requireNonNull(counter);
         this.jobId = Objects.requireNonNull(jobId);
         this.epoch = epoch;
+        this.ticket = ticket;
     }
 
     /** Returns the id of the claimed job. */
@@ -58,6 +62,7 @@ public final class FencingToken {
     public boolean equals(Object object) {
         return object instanceof FencingToken other
                 && epoch == other.epoch
+                && ticket.equals(other.ticket)
                 && jobId.equals(other.jobId)
                 && counter.equals(other.counter);
     }

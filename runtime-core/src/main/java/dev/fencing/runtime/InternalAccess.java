@@ -5,8 +5,12 @@ public final class InternalAccess {
 
     private InternalAccess() {}
 
-    public static FencingToken token(EpochCounter counter, JobId job, long epoch) {
-        return new FencingToken(counter, job, epoch);
+    public static FencingToken token(EpochCounter counter, JobId job, long epoch, String ticket) {
+        return new FencingToken(counter, job, epoch, ticket);
+    }
+
+    public static String ticket(FencingToken token) {
+        return token.ticket;
     }
 
     public static FencedOutException fencedOut(Acknowledgement refusal) {

@@ -3,6 +3,7 @@ package dev.fencing.runtime;
 import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.NameClaimer;
+import dev.fencing.runtime.internal.claim.Tickets;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.job.JobRunner;
 import dev.fencing.runtime.internal.renewal.CommitCheck;
@@ -59,8 +60,9 @@ public final class LeaseKeeper implements AutoCloseable {
 
     private LeaseKeeper(Arbiter arbiter, Optional<DataSource> renewalPool) {
         this.arbiter = arbiter;
-        this.renewals = new Renewals(arbiter.acknowledger(), arbiter.takeover(), renewalPool, () -> isClosed);
-        this.names = new NameClaimer(arbiter.claimer());
+        Tickets tickets = new Tickets();
+        this.renewals = new Renewals(arbiter.acknowledger(), arbiter.takeover(), tickets, renewalPool, () -> isClosed);
+        this.names = new NameClaimer(arbiter.claimer(), tickets);
         this.jobs = new JobRunner<>(
                 names,
                 arbiter.acknowledger(),

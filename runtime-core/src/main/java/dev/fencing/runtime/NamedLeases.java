@@ -80,8 +80,9 @@ public final class NamedLeases {
     }
 
     /**
-     * Returns the leases in the table of this keeper's arbiter. From now on, the keeper watches that table and ends the
-     * database sessions of expired claims, also while it runs no job. The caller closes the keeper.
+     * Returns the leases in the table of this keeper's arbiter. From now on, the keeper watches that table, also while
+     * it runs no job. It revokes the expired leases of other keepers, and ends their database sessions. This method
+     * waits up to two seconds for the first search. The caller closes the keeper.
      */
     public static NamedLeases of(LeaseKeeper keeper) {
         keeper.renewals().watchNames();

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +31,7 @@ final class EpochsTest {
             })
     void theTokenOfAnotherServerIsRefusedWithoutThePassword(String url) throws SQLException {
         Epochs own = at(url.replace("HOST", "one"));
-        FencingToken foreign = at(url.replace("HOST", "other")).token(JobId.of(7), 1);
+        FencingToken foreign = at(url.replace("HOST", "other")).token(JobId.of(7), 1, Optional.empty());
 
         assertThatThrownBy(() -> own.requireOwn(foreign))
                 .hasMessage("job 7 at epoch 1 of jobs was not claimed from job table jobs (shop public),"

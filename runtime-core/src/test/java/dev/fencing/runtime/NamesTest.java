@@ -50,7 +50,7 @@ class NamesTest {
 
     @Test
     void aClaimReportsWhetherItsLeaseHasExpired() {
-        FencingToken token = new FencingToken(new EpochCounter.PerJob("db", "jobs", JobId.of(7)), JobId.of(7), 3);
+        FencingToken token = new FencingToken(new EpochCounter.PerJob("db", "jobs", JobId.of(7)), JobId.of(7), 3, "");
         Duration second = Duration.ofSeconds(1);
 
         assertThat(new Claim(new Lease(

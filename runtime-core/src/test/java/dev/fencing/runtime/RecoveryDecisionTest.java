@@ -94,7 +94,7 @@ class RecoveryDecisionTest {
         LeaseRow row = new LeaseRow(
                 state,
                 1,
-                new WorkerColumn("w", run, WorkerColumn.Mark.NONE, attempt),
+                WorkerColumn.of("w", run, WorkerColumn.Mark.NONE, attempt),
                 Duration.ofSeconds(age),
                 Duration.ofSeconds(age),
                 Duration.ofSeconds(ended),
@@ -121,11 +121,11 @@ class RecoveryDecisionTest {
                 3);
 
         assertThat(WorkerColumn.parse(text))
-                .isEqualTo(new WorkerColumn("pid-7@web-1", Optional.of(run), WorkerColumn.Mark.REPORTED, 2));
+                .isEqualTo(WorkerColumn.of("pid-7@web-1", Optional.of(run), WorkerColumn.Mark.REPORTED, 2));
         assertThat(WorkerColumn.parse(text).text(100)).isEqualTo(text);
         assertThat(WorkerColumn.parse(text).text(text.length() - 6)).isEqualTo(text.substring(6));
         assertThat(WorkerColumn.parse(text).text(40)).isEqualTo("pid-7@web-1 (reported) (attempt 2)");
         assertThat(WorkerColumn.parse("pid-7@web-1 #5e1f09c2 (attempt 4)"))
-                .isEqualTo(new WorkerColumn("pid-7@web-1 #5e1f09c2", Optional.empty(), WorkerColumn.Mark.NONE, 4));
+                .isEqualTo(WorkerColumn.of("pid-7@web-1 #5e1f09c2", Optional.empty(), WorkerColumn.Mark.NONE, 4));
     }
 }

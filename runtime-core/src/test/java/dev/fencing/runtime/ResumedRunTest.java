@@ -52,7 +52,7 @@ class ResumedRunTest {
                 Instance.await(() -> service.number("SELECT MAX(lease_epoch) FROM fencing_lease") > 6);
                 assertThat(starts).isEmpty();
                 assertThat(service.text("SELECT worker FROM fencing_lease WHERE id = 'bonus'"))
-                        .isEqualTo("old");
+                        .matches("old ~\\S+");
             }
             Instance.await(() -> !starts.isEmpty());
         }
@@ -94,6 +94,8 @@ class ResumedRunTest {
             assertThat(instance.leases.withStandby(MINUTE).runIfFree("bonus", "worker-7", MINUTE, task))
                     .isTrue();
         }
-        assertThat(service.text("SELECT worker FROM fencing_lease")).isEqualTo("worker-7");
+        assertThat(service.text("SELECT worker FROM fencing_lease"))
+                .as("the name gives way to the ticket")
+                .matches("7 ~\\w{10}/60");
     }
 }

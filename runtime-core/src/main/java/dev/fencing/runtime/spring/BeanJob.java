@@ -4,10 +4,11 @@ import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.internal.job.JobRunner;
 import dev.fencing.runtime.internal.job.JobSpec;
 import dev.fencing.runtime.internal.job.OwnRuns;
-import dev.fencing.runtime.internal.store.WorkerColumn;
+import dev.fencing.runtime.internal.store.Tick;
 import dev.fencing.runtime.internal.store.WorkerColumn.Owner;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.aopalliance.intercept.MethodInvocation;
@@ -23,7 +24,6 @@ final class BeanJob {
     private final SingletonSupplier<FencedJobs> jobs;
     private final SingletonSupplier<Owner> owner;
     private final OwnRuns ownRuns;
-    private volatile String mark = "";
 
     BeanJob(
             String beanName,
@@ -66,21 +66,16 @@ final class BeanJob {
 
     JobSpec spec() {
         JobSpec spec = method.options().applyTo(jobs().spec());
-        if (method.options().standsBy()) {
-            return spec.declaredAs(method.name().template(), owner.obtain());
-        }
-        return mark.isEmpty()
-                ? spec
-                : spec.by(WorkerColumn.parse(spec.worker() + mark).text(WorkerColumn.USUAL_WIDTH), spec.lease());
+        return method.options().standsBy() ? spec.declaredAs(method.name().template(), owner.obtain()) : spec;
+    }
+
+    /** Returns the tick, if the job's cron timer has made this call. */
+    Optional<Tick> tick(MethodInvocation invocation) {
+        return CallEntry.scheduledTime(this, invocation).map(time -> Tick.of(owner.obtain(), time));
     }
 
     boolean sharesNameWith(BeanJob other) {
         return method.name().template().equals(other.method.name().template());
-    }
-
-    /** A worker of release 0.4.0 takes a row without the method's mark for a run of the scheduled method. */
-    void markRuns() {
-        mark = owner.obtain().methodMark();
     }
 
     /** Whether the object is this job's bean or a proxy of it. */

@@ -20,6 +20,10 @@ final class CallEntry implements MethodInterceptor {
 
     private static final String KEY = CallEntry.class.getName();
     private static final ThreadLocal<@Nullable Repetition> REPETITION = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Firing> FIRING = new ThreadLocal<>();
+
+    /** A call of this job by its cron timer, with the time for which it was scheduled. */
+    private record Firing(Object job, Instant time) {}
 
     /** A call of this job that Fencing makes itself. Other jobs that it calls are ordinary calls. */
     private record Repetition(Object job, Resumption resumption) {}
@@ -30,7 +34,8 @@ final class CallEntry implements MethodInterceptor {
             Instant time,
             Map<String, Exception> failures,
             @Nullable Object[] arguments,
-            @Nullable Repetition repetition) {}
+            @Nullable Repetition repetition,
+            @Nullable Firing firing) {}
 
     private CallEntry() {}
 
@@ -44,8 +49,29 @@ final class CallEntry implements MethodInterceptor {
                                 Instant.now(),
                                 new ConcurrentHashMap<>(),
                                 invocation.getArguments().clone(),
-                                REPETITION.get()));
+                                REPETITION.get(),
+                                FIRING.get()));
+        // The calls that the job itself makes are not the timer's.
+        FIRING.remove();
         return invocation.proceed();
+    }
+
+    /** Makes the call of this job's cron timer. */
+    static void fire(Object job, Instant scheduledTime, Runnable call) {
+        FIRING.set(new Firing(job, scheduledTime));
+        try {
+            call.run();
+        } finally {
+            FIRING.remove();
+        }
+    }
+
+    /** Returns the time for which the job's own cron timer has scheduled this call, if it has made it. */
+    static Optional<Instant> scheduledTime(Object job, MethodInvocation invocation) {
+        return note(invocation)
+                .map(Note::firing)
+                .filter(firing -> firing.job().equals(job))
+                .map(Firing::time);
     }
 
     /** Makes a call in which this job runs only if its work is still unfinished. */

@@ -69,7 +69,7 @@ final class JobInterceptor implements MethodInterceptor {
                 own.succeed();
                 return call.result;
             }
-            if (!job.options().skips(origin, () -> jobs.isDone(name))) {
+            if (!job.options().skips(origin, () -> jobs.isDone(name)) && !isTickDone(declared, name, invocation)) {
                 throw new LeaseTakenException(name, declared.runner().pauseReason(JobId.of(name)));
             }
             if (!(origin instanceof Origin.Resumed)) {
@@ -84,9 +84,15 @@ final class JobInterceptor implements MethodInterceptor {
         return methods.values();
     }
 
+    private static boolean isTickDone(BeanJob job, String name, MethodInvocation invocation) {
+        return job.tick(invocation)
+                .filter(tick -> job.runner().isDone(JobId.of(name), tick))
+                .isPresent();
+    }
+
     private boolean run(BeanJob job, String name, Origin origin, Call call) throws Exception {
         FencedJobs jobs = job.jobs();
-        JobSpec spec = job.spec();
+        JobSpec spec = job.spec().withTick(job.tick(call.invocation));
         if (job.method().options().throwsAtOnce(spec, () -> jobs.isRunningHere(name))) {
             spec = spec.with(JobSpec.DEFAULTS.ifHeld());
         }

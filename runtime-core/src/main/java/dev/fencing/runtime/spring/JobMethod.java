@@ -19,7 +19,7 @@ record JobMethod(
 
     JobMethod {
         Class<?> type = method.getReturnType();
-        if (options.maySkip() && type != void.class && type != Void.class && skippedResult(type) == null) {
+        if (options.maySkip() && !hasSkippedResult(type)) {
             throw new IllegalArgumentException("A skipped run has no " + type.getSimpleName()
                     + " to return. Return void, boolean or Optional, or set ifTaken = THROW.");
         }
@@ -63,9 +63,18 @@ record JobMethod(
                 .orElse(jobs);
     }
 
+    /** Whether only one instance runs each tick of a cron timer. Any minimum interval replaces that, even zero. */
+    boolean runsOncePerTick() {
+        return options.minInterval().isEmpty() && hasSkippedResult(method.getReturnType());
+    }
+
     @Nullable
     Object skippedResult() {
         return skippedResult(method.getReturnType());
+    }
+
+    private static boolean hasSkippedResult(Class<?> type) {
+        return type == void.class || type == Void.class || skippedResult(type) != null;
     }
 
     private static @Nullable Object skippedResult(Class<?> type) {

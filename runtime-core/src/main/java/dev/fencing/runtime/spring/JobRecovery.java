@@ -75,16 +75,13 @@ final class JobRecovery {
      * @param isTest whether only skipped calls stand by, so that a job which a test lets fail does not run again
      */
     void start(List<BeanJob> jobs, boolean isTest) {
-        List<BeanJob> resumed =
-                jobs.stream().filter(job -> job.method().options().standsBy()).toList();
         if (!jobs.isEmpty()) {
             beans.registerSingleton(ScheduledTasks.class.getName(), tasks);
         }
-        jobs.stream()
-                .filter(job -> !resumed.contains(job) && resumed.stream().anyMatch(job::sharesNameWith))
-                .forEach(BeanJob::markRuns);
-        Optional<Standbys> standbys =
-                resumed.stream().findFirst().map(job -> job.runner().standbys());
+        Optional<Standbys> standbys = jobs.stream()
+                .filter(job -> job.method().options().standsBy())
+                .findFirst()
+                .map(job -> job.runner().standbys());
         context.addApplicationListener(new Listener(Ordered.LOWEST_PRECEDENCE, event -> {
             application.after(event);
             if (event instanceof ContextRefreshedEvent && context.equals(event.getSource())) {

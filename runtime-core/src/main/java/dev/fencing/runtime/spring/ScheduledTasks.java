@@ -35,6 +35,8 @@ final class ScheduledTasks implements SchedulingConfigurer {
     @Override
     public void configureTasks(ScheduledTaskRegistrar tasks) {
         registrar = tasks;
+        // This configurer is registered last, so the others have chosen the scheduler.
+        CronTicks.install(tasks);
     }
 
     /** Returns the scheduler of {@code @Scheduled} methods, which another configurer may have chosen. */
@@ -74,7 +76,7 @@ final class ScheduledTasks implements SchedulingConfigurer {
         return scheduled.getTask() instanceof DelayedTask task ? task.getInitialDelayDuration() : Duration.ZERO;
     }
 
-    private static @Nullable Object unwrap(Runnable task) {
+    static @Nullable Object unwrap(Runnable task) {
         return task.getClass().getName().equals(WRAPPER) ? field(task, Runnable.class) : task;
     }
 

@@ -198,7 +198,7 @@ public record Acknowledger(
     }
 
     private List<Acknowledgement> completeAll(Connection connection, List<FencingToken> tokens) throws SQLException {
-        if (tokens.stream().allMatch(token -> ClaimState.of(token).minInterval().isZero())) {
+        if (tokens.stream().noneMatch(token -> ClaimState.of(token).isNamedLease())) {
             return statements.acknowledgeAll(connection, JobStatements.COMPLETE, tokens);
         }
         List<Acknowledgement> answers = new ArrayList<>();

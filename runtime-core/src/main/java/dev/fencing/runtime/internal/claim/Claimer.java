@@ -73,7 +73,7 @@ public record Claimer(
         Jdbc.Work<Optional<FencingToken>> work = connection -> {
             List<ClaimedJob> rows = claims.claim(connection, epochs.jobs(), request);
             return !rows.isEmpty() && takeover.endReplacedClaim(connection, request, rows.get(0))
-                    ? Optional.of(epochs.token(rows.get(0).job(), rows.get(0).epoch()))
+                    ? Optional.of(epochs.token(rows.get(0).job(), rows.get(0).epoch(), request.ticket()))
                     : Optional.empty();
         };
         return claims.claimsInOneStatement(epochs.jobs(), request)
@@ -176,7 +176,7 @@ public record Claimer(
         }
         Deadline deadline = Deadline.of(sentAt, lease);
         List<Lease> claims = claimed.stream()
-                .map(row -> new Lease(epochs.token(row.job(), row.epoch()), lease, deadline, queue))
+                .map(row -> new Lease(epochs.token(row.job(), row.epoch(), request.ticket()), lease, deadline, queue))
                 .toList();
         for (Lease claim : claims) {
             ClaimState state = ClaimState.of(claim.token());

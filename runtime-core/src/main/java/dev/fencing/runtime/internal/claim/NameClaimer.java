@@ -11,6 +11,8 @@ import dev.fencing.runtime.internal.jdbc.Route;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.NameRows;
+import dev.fencing.runtime.internal.store.Tick;
+import dev.fencing.runtime.internal.store.Ticket;
 import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,6 +21,7 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -38,6 +41,7 @@ public final class NameClaimer {
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.NamedLeases");
     private static final String VALUE_TOO_LONG = "22001";
     private static final int MAX_KNOWN = 4096;
+    private static final NameRows.Widths UNMEASURED = new NameRows.Widths(0, 0);
 
     /**
      * Workers that ask for a name together can deadlock on MySQL, and conflict on a cluster or above READ COMMITTED.
@@ -45,17 +49,18 @@ public final class NameClaimer {
     private static final int ATTEMPTS = 8;
 
     private final Claimer claimer;
+    private final Tickets tickets;
     private final JobSchema jobs;
     private final NameRows rows;
 
     /** Names that had a row when they were last used. This only decides which statement is tried first. */
     private final Set<JobId> known = ConcurrentHashMap.newKeySet();
 
-    private volatile int maxLength;
-    private volatile int workerWidth;
+    private volatile NameRows.Widths widths = UNMEASURED;
 
-    public NameClaimer(Claimer claimer) {
+    public NameClaimer(Claimer claimer, Tickets tickets) {
         this.claimer = claimer;
+        this.tickets = tickets;
         this.jobs = claimer.epochs().jobs();
         this.rows = new NameRows(claimer.dialect(), jobs);
     }
@@ -69,7 +74,8 @@ public final class NameClaimer {
         }
         Optional<Lease> claim;
         try {
-            claim = known.add(name) ? create(request, lease) : claimer.claimAtOnce(request, lease);
+            ClaimRequest first = withNewTicket(request);
+            claim = known.add(name) ? create(first, lease) : claimer.claimAtOnce(first, lease);
         } catch (SQLTransactionRollbackException conflict) {
             claim = Optional.empty();
         }
@@ -80,7 +86,7 @@ public final class NameClaimer {
     public Attempt acquireAgain(ClaimRequest request, Duration lease) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return readThenClaim(request, lease);
+                return readThenClaim(withNewTicket(request), lease);
             } catch (SQLTransactionRollbackException conflict) {
                 if (attempt == ATTEMPTS || Failures.isLockTimeout(conflict)) {
                     throw conflict;
@@ -95,10 +101,15 @@ public final class NameClaimer {
 
     /** Returns the text that a claim stores in the worker column. */
     public String fit(WorkerColumn worker) throws SQLException {
-        if (workerWidth == 0) {
-            workerWidth = use(connection -> rows.width(connection, jobs.workerColumn()));
+        if (widths.equals(UNMEASURED)) {
+            widths = use(rows::widths);
         }
-        return worker.text(workerWidth);
+        return worker.text(widths.worker());
+    }
+
+    /** Whether the row shows that another instance has succeeded at this tick. */
+    public boolean isDone(Optional<Tick> tick, LeaseRow row) {
+        return tick.filter(wanted -> wanted.isDoneIn(row, tickets.instance())).isPresent();
     }
 
     /**
@@ -122,8 +133,7 @@ public final class NameClaimer {
 
     /** Reads the widths of the columns, so that {@link #fit} and {@link #requireValid} need not wait for the pool. */
     public void measure(Connection connection) throws SQLException {
-        workerWidth = rows.width(connection, jobs.workerColumn());
-        maxLength = rows.width(connection, jobs.idColumn());
+        widths = rows.widths(connection);
     }
 
     public FencingListener listener() {
@@ -145,7 +155,10 @@ public final class NameClaimer {
         boolean isFree = !row.isUnfinished() && row.state() != LeaseRow.State.HELD;
         boolean isDue = (row.state() != LeaseRow.State.POSTPONED && !row.isInInterval())
                 || wanted.earlyAt().equals(OptionalLong.of(row.epoch()));
-        if (row.isPaused() || !isDue || (!row.isUnfinished() && (!isFree || wanted.isResuming()))) {
+        if (row.isPaused()
+                || !isDue
+                || isDone(wanted.tick(), row)
+                || (!row.isUnfinished() && (!isFree || wanted.isResuming()))) {
             return new Attempt(Optional.empty(), Optional.of(row));
         }
         if (isFree) {
@@ -154,8 +167,7 @@ public final class NameClaimer {
                     Optional.empty());
         }
         ReplacedRun replaced = new ReplacedRun(name, row, WorkerColumn.parse(wanted.worker()));
-        ClaimRequest request =
-                wanted.replacingWorker(replaced.next().run().isPresent() ? fit(replaced.column()) : wanted.worker());
+        ClaimRequest request = withTicket(wanted.afterReading(), replaced.column(), wanted.ticket());
         Optional<Lease> claim =
                 row.state() == LeaseRow.State.EXPIRED ? takeOver(row, request, lease) : claimFree(request, lease);
         claim.ifPresent(made -> replaced.report(made.token(), request.isResuming(), claimer.listener()));
@@ -175,7 +187,7 @@ public final class NameClaimer {
     private Optional<Lease> takeOver(LeaseRow row, ClaimRequest request, Duration lease) throws SQLException {
         JobId name = request.job().orElseThrow();
         boolean keepsWorker = request.isResuming() || row.worker().run().isPresent();
-        ClaimRequest first = keepsWorker ? request.replacingWorker(fit(row.worker())) : request;
+        ClaimRequest first = keepsWorker ? withTicket(request, row.worker(), request.ticket()) : request;
         Optional<Lease> claim = claimer.takeover().makeClaimable(name)
                 ? claimer.claimAtOnce(first.takingOver(), lease)
                 : Optional.empty();
@@ -184,6 +196,24 @@ public final class NameClaimer {
             use(connection -> rows.setWorker(connection, name, epoch, request.worker(), NetworkTimeout.seconds(lease)));
         }
         return claim;
+    }
+
+    /** Returns a copy of the request whose worker column has its tick, and a new ticket. */
+    private ClaimRequest withNewTicket(ClaimRequest request) throws SQLException {
+        Optional<Ticket> ticket = Optional.of(tickets.next(Duration.of(request.leaseMicros(), ChronoUnit.MICROS)));
+        return withTicket(request, WorkerColumn.parse(request.worker()).withTick(request.tick()), ticket);
+    }
+
+    private ClaimRequest withTicket(ClaimRequest request, WorkerColumn worker, Optional<Ticket> ticket)
+            throws SQLException {
+        ClaimRequest fitted = request.withWorker(fit(worker.withTicket(ticket)));
+        if (!fitted.ticket().equals(ticket)) {
+            throw new SQLDataException(
+                    jobs + "." + jobs.workerColumn() + " has no room for the ticket of a claim. Widen that column to "
+                            + WorkerColumn.USUAL_WIDTH + " characters.",
+                    VALUE_TOO_LONG);
+        }
+        return fitted;
     }
 
     private Optional<Lease> create(ClaimRequest request, Duration lease) throws SQLException {
@@ -208,10 +238,10 @@ public final class NameClaimer {
                     + " is reserved. Choose one that does not begin with " + NameRows.RESERVED);
         }
         int length = name.codePointCount(0, name.length());
-        if (length > maxLength) {
-            maxLength = use(connection -> rows.width(connection, jobs.idColumn()));
+        if (length > widths.name()) {
+            widths = use(rows::widths);
         }
-        if (length > maxLength) {
+        if (length > widths.name()) {
             throw new SQLDataException(
                     "The name " + id.printable() + " has " + length + " characters and does not fit into " + jobs + "."
                             + jobs.idColumn() + ". Shorten the name, or widen the column.",

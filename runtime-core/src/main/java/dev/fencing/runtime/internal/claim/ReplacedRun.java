@@ -20,9 +20,10 @@ record ReplacedRun(JobId name, LeaseRow row, WorkerColumn next) {
     /** A job that fires often never uses up the attempts of one run, so its starts are also counted across runs. */
     private static final int MAX_STARTS_IN_VAIN = 5;
 
-    /** Returns the worker column that the claim writes. */
+    /** Returns the worker column that the claim writes. A run that is continued is still that of its first tick. */
     WorkerColumn column() {
-        return next.withEarlierStarts(startsInVain() < MAX_STARTS_IN_VAIN ? startsInVain() : 0);
+        return next.withTick(isSameRun() ? row.worker().tick() : next.tick())
+                .withEarlierStarts(startsInVain() < MAX_STARTS_IN_VAIN ? startsInVain() : 0);
     }
 
     void report(FencingToken claim, boolean isResuming, FencingListener listener) {
@@ -47,12 +48,19 @@ record ReplacedRun(JobId name, LeaseRow row, WorkerColumn next) {
         return next.run().filter(run -> row.worker().isBegunBy(run.owner())).isPresent();
     }
 
+    private boolean isSameRun() {
+        return isSameJob()
+                && row.worker()
+                        .run()
+                        .map(WorkerColumn.Run::firstStart)
+                        .equals(next.run().map(WorkerColumn.Run::firstStart));
+    }
+
     private int startsInVain() {
         if (!isSameJob() || row.worker().isReported()) {
             return 0;
         }
         WorkerColumn.Run last = row.worker().run().orElseThrow();
-        boolean isSameRun = last.firstStart().equals(next.run().orElseThrow().firstStart());
-        return last.earlierStarts() + (isSameRun ? 0 : row.worker().attempt());
+        return last.earlierStarts() + (isSameRun() ? 0 : row.worker().attempt());
     }
 }

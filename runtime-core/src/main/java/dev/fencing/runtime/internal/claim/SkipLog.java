@@ -62,7 +62,8 @@ public final class SkipLog {
             case POSTPONED ->
                 worker + " has postponed it for another "
                         + readable(row.sinceDue().negated());
-            case ABSENT, SUCCEEDED, RELEASED, FAILED -> "another run had its name until a moment ago";
+            case SUCCEEDED -> worker + " has just run it";
+            case ABSENT, RELEASED, FAILED -> "another run had its name until a moment ago";
         };
     }
 

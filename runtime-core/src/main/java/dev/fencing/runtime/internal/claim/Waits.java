@@ -32,14 +32,14 @@ public final class Waits {
         stopped.countDown();
     }
 
-    /** Waits until the name can be acquired. Returns nothing at the limit, or if a success has started its interval. */
+    /** Waits until the name can be acquired. Returns nothing at the limit, or if a success has done the call's work. */
     public Optional<Lease> await(ClaimRequest request, Duration lease, Duration limit) throws SQLException {
         Deadline end = Deadline.after(limit);
         boolean hasMetPause = false;
         for (int round = 0; !end.hasPassed() && pause(round); round++) {
             NameClaimer.Attempt attempt = names.acquireAgain(request, lease);
             if (attempt.claim().isPresent()
-                    || (attempt.row().filter(LeaseRow::isDone).isPresent() && request.hasInterval())) {
+                    || attempt.row().filter(row -> isDone(request, row)).isPresent()) {
                 return attempt.claim();
             }
             Optional<LeaseRow.Pause> pause =
@@ -61,6 +61,10 @@ public final class Waits {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    private boolean isDone(ClaimRequest request, LeaseRow row) {
+        return (row.isDone() && request.hasInterval()) || names.isDone(request.tick(), row);
     }
 
     /** The call goes on waiting. If it failed at once, a broker would use up a message's redeliveries in a moment. */

@@ -117,6 +117,10 @@ record LostSession(
         if (state.isAccepted()) {
             return Optional.of(false);
         }
+        // Only a claim that has not ended is revoked, and a database that has lost the claim has lost its end too.
+        if (state instanceof Acknowledgement.Superseded lost && lost.currentEpoch() <= token.epoch()) {
+            return Optional.of(false);
+        }
         // The job has this claim's epoch but is no longer claimed, so either the commit or a rescue changed its status.
         // A rescue needs an expired lease, and never makes a job done or failed.
         if (state instanceof Acknowledgement.NotHeld notHeld

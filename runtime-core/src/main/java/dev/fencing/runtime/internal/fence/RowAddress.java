@@ -68,7 +68,7 @@ final class RowAddress {
     /** As {@link GuardedSql#attempt}, for a statement of {@link JobStatements}. */
     Optional<SQLException> tryRow(String statement, Object[] values, boolean commits) throws SQLException {
         JobStatements statements = byAddress.orElse(claim.statements());
-        String guard = GuardedSql.requireRow(statements.sql(statement));
+        String guard = GuardedSql.requireRow(statements.sql(statement, claim.token()));
         return GuardedSql.attempt(
                 transaction,
                 claim.dialect(),

@@ -22,6 +22,10 @@ public record Deadline(long nanos) {
         return other.nanos - nanos > 0 ? other : this;
     }
 
+    public Deadline orEarlier(Deadline other) {
+        return other.nanos - nanos < 0 ? other : this;
+    }
+
     public boolean hasPassed() {
         return nanos - System.nanoTime() < 0;
     }

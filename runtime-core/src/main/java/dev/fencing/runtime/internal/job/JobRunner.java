@@ -18,6 +18,7 @@ import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.OperatorStatements;
+import dev.fencing.runtime.internal.store.Tick;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -167,6 +168,16 @@ public final class JobRunner<E> {
     /** Whether an operator has stopped or paused the name since its last claim. */
     public boolean wasStopped(JobId name) throws SQLException {
         return names.read(name).isLeftToOperator();
+    }
+
+    /** Whether another instance has done this tick. If the row cannot be read, it does not count as done. */
+    public boolean isDone(JobId name, Tick tick) {
+        try {
+            return names.isDone(Optional.of(tick), names.read(name));
+        } catch (SQLException e) {
+            LOGGER.log(Level.DEBUG, "Reading the lease of a job failed.", e);
+            return false;
+        }
     }
 
     /** Returns the operator's reason if the name is paused. It serves a message, so a failure gives none. */

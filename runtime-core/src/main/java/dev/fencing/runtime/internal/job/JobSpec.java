@@ -2,6 +2,7 @@ package dev.fencing.runtime.internal.job;
 
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.store.ClaimRequest;
+import dev.fencing.runtime.internal.store.Tick;
 import dev.fencing.runtime.internal.store.WorkerColumn.Owner;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.OptionalLong;
  *
  * @param declaredName the name under which listeners receive the runs, if it is not that of the lease
  * @param worker recorded for diagnosis only
+ * @param tick present if this call is a firing of a cron timer, which only one instance is to run
  */
 public record JobSpec(
         Optional<String> declaredName,
@@ -20,7 +22,8 @@ public record JobSpec(
         Duration lease,
         Optional<Duration> maxRunTime,
         Duration minInterval,
-        IfHeld ifHeld) {
+        IfHeld ifHeld,
+        Optional<Tick> tick) {
 
     /** What a call does if its name is held, and what becomes of a run that does not succeed. */
     public enum Mode {
@@ -58,30 +61,35 @@ public record JobSpec(
             Duration.ZERO,
             Optional.empty(),
             Duration.ZERO,
-            new IfHeld(Mode.WAIT, Duration.ZERO));
+            new IfHeld(Mode.WAIT, Duration.ZERO),
+            Optional.empty());
 
     public JobSpec {
         requireNotNegative("minimum interval", minInterval);
     }
 
     public JobSpec declaredAs(String job, Owner newOwner) {
-        return new JobSpec(Optional.of(job), newOwner, worker, lease, maxRunTime, minInterval, ifHeld);
+        return new JobSpec(Optional.of(job), newOwner, worker, lease, maxRunTime, minInterval, ifHeld, tick);
     }
 
     public JobSpec by(String newWorker, Duration newLease) {
-        return new JobSpec(declaredName, owner, newWorker, newLease, maxRunTime, minInterval, ifHeld);
+        return new JobSpec(declaredName, owner, newWorker, newLease, maxRunTime, minInterval, ifHeld, tick);
     }
 
     public JobSpec withMaxRunTime(Duration limit) {
-        return new JobSpec(declaredName, owner, worker, lease, Optional.of(limit), minInterval, ifHeld);
+        return new JobSpec(declaredName, owner, worker, lease, Optional.of(limit), minInterval, ifHeld, tick);
     }
 
     public JobSpec withMinInterval(Duration interval) {
-        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, interval, ifHeld);
+        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, interval, ifHeld, tick);
     }
 
     public JobSpec with(IfHeld newIfHeld) {
-        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, minInterval, newIfHeld);
+        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, minInterval, newIfHeld, tick);
+    }
+
+    public JobSpec withTick(Optional<Tick> firing) {
+        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, minInterval, ifHeld, firing);
     }
 
     public boolean standsBy() {
@@ -102,7 +110,8 @@ public record JobSpec(
                 name,
                 workerColumn,
                 ClaimRequest.micros(lease),
-                Optional.of(new ClaimRequest.NameTerms(minInterval, standsBy(), resumes, false, OptionalLong.empty())));
+                Optional.of(new ClaimRequest.NameTerms(
+                        minInterval, standsBy(), resumes, false, OptionalLong.empty(), tick)));
     }
 
     public static Duration requireNotNegative(String what, Duration duration) {

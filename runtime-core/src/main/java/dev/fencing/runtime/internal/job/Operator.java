@@ -65,7 +65,7 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
         if (isTemplate(name, measureAndRead(name))) {
             return refuse(name, TEMPLATE);
         }
-        WorkerColumn longest = new WorkerColumn(reason, Optional.empty(), Mark.PAUSED_AFTER_SUCCESS, 1);
+        WorkerColumn longest = WorkerColumn.of(reason, Optional.empty(), Mark.PAUSED_AFTER_SUCCESS, 1);
         if (reason.isBlank() || !names.fit(longest).equals(longest.text(Integer.MAX_VALUE))) {
             throw new IllegalArgumentException("Give a reason for the pause. The usual lease table has room for "
                     + (WorkerColumn.USUAL_WIDTH
@@ -160,10 +160,10 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
 
     /**
      * First lets the lease expire and marks the run, so that nobody resumes it. If the run has locked its row, ending
-     * its sessions frees the row.
+     * its sessions frees the row. The operator's claim runs nothing, and so needs no ticket.
      */
     private Optional<FencingToken> takeOver(JobId name, LeaseRow row) throws SQLException {
-        String worker = names.fit(row.worker().marked(Mark.STOPPED));
+        String worker = names.fit(row.worker().marked(Mark.STOPPED).withTicket(Optional.empty()));
         ClaimMark run = new ClaimMark(names.rows().jobs(), name, row.epoch());
         boolean isExpired = states.use(connection -> {
             boolean isMarked = statements().expire(connection, name, row, worker);

@@ -62,10 +62,10 @@ public record Run(Instant firstStart, int attempt, boolean isByOperator) {
     private String worker(NameClaimer names, JobSpec job) throws SQLException {
         WorkerColumn.Run run = new WorkerColumn.Run(job.owner(), job.repeatsFailures(), isByOperator, firstStart, 0);
         if (job.standsBy()) {
-            return names.fit(new WorkerColumn(job.worker(), Optional.of(run), WorkerColumn.Mark.NONE, attempt));
+            return names.fit(WorkerColumn.of(job.worker(), Optional.of(run), WorkerColumn.Mark.NONE, attempt));
         }
         return isByOperator
-                ? names.fit(new WorkerColumn(
+                ? names.fit(WorkerColumn.of(
                         job.worker(), Optional.empty(), WorkerColumn.Mark.NONE, WorkerColumn.EXTRA_ATTEMPT))
                 : job.worker();
     }

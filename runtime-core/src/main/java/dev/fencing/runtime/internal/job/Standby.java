@@ -39,8 +39,11 @@ record Standby(JobSpec spec, Timer timer, Optional<Call> call) {
 
         /** Whether the row may still show the holder's run. It may have succeeded, and a repair have failed since. */
         private boolean isBehind(WorkerColumn worker) {
+            // The run may have been reported or revoked since.
             return worker.attempt() > 1
-                    || holder.map(seen -> seen.marked(worker.mark()).equals(worker))
+                    || holder.map(seen -> seen.marked(worker.mark())
+                                    .withTicket(worker.ticket())
+                                    .equals(worker))
                             .orElse(true);
         }
 

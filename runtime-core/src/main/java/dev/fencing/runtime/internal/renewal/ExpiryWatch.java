@@ -1,5 +1,6 @@
 package dev.fencing.runtime.internal.renewal;
 
+import dev.fencing.runtime.internal.claim.Tickets;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.store.ClaimMark;
@@ -23,7 +24,8 @@ import java.util.stream.Collectors;
 
 /**
  * Looks for expired claims in one database and ends their sessions, so that a paused worker does not keep its locks
- * until somebody wants its job. It changes no row. One query serves all running jobs and all names.
+ * until somebody wants its job. It also hands the claims of names to {@link Revocations}. One query serves all running
+ * jobs and all names.
  *
  * <p>A lease table is always watched. A queue is polled by its workers, so it is watched only for the case that all of
  * them wait for a paused worker's locks.
@@ -44,7 +46,7 @@ final class ExpiryWatch {
     private static final Duration ABANDONED_FOR = Duration.ofMinutes(1);
 
     /** How many claims one round examines. The latest come first, so old ones only take further rounds. */
-    private static final int BATCH = 100;
+    static final int BATCH = 100;
 
     private final Takeover takeover;
     private final Sessions sessions;
@@ -53,6 +55,7 @@ final class ExpiryWatch {
 
     // The following fields belong to the thread that has set isLooking.
     private final Map<ExpiredClaims.Held, Deadline> abandoned = new HashMap<>();
+    private final Revocations revocations;
     private Set<ClaimMark> lastSuspects = Set.of();
     private Duration lastQueryTime = Duration.ZERO;
     private Deadline nextLook = Deadline.after(Duration.ZERO);
@@ -60,10 +63,11 @@ final class ExpiryWatch {
     private final AtomicBoolean isReserving = new AtomicBoolean();
     private volatile boolean isStopped;
 
-    ExpiryWatch(Takeover takeover, Sessions sessions, RenewalConnections connections) {
+    ExpiryWatch(Takeover takeover, Sessions sessions, Tickets tickets, RenewalConnections connections) {
         this.takeover = takeover;
         this.sessions = sessions;
         this.connections = connections;
+        this.revocations = new Revocations(takeover.expired(), tickets);
     }
 
     /**
@@ -119,6 +123,9 @@ final class ExpiryWatch {
         if (!suspects.isEmpty()) {
             // After a stall of the server, healthy workers need a moment to renew. They get until the next round.
             takeover.endExpired(this::use, suspects, seenBefore::contains);
+        }
+        if (isLeaseTable) {
+            revocations.examine(this::use, held);
         }
     }
 

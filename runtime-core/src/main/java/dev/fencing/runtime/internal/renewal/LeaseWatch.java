@@ -84,7 +84,7 @@ public final class LeaseWatch {
         long interval = renewal.interval().toNanos();
         long delay = isLapsed ? interval : Math.min(interval, remaining);
         // An expired lease can be renewed unless another worker has taken the job, so it gets one more interval before
-        // the execution is cancelled.
+        // the execution is cancelled. Revocations relies on that limit.
         if (isLapsed && ((wasLapsed && !wasPaused) || isKeeperClosed.getAsBoolean())) {
             workers.execute(renewal::cancelIfLapsed);
         } else if (renewal.isNeeded()) {

@@ -117,6 +117,10 @@ public final class Renewal {
 
     /** The time between two renewals. */
     public Duration interval() {
+        return interval(lease);
+    }
+
+    static Duration interval(Duration lease) {
         return Duration.ofNanos(lease.toNanos() / 3);
     }
 

@@ -5,6 +5,7 @@ import dev.fencing.runtime.internal.claim.Acknowledger;
 import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.Lease;
+import dev.fencing.runtime.internal.claim.Tickets;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.store.SideRenewals;
@@ -13,11 +14,13 @@ import dev.fencing.runtime.internal.takeover.Takeover;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,6 +37,8 @@ public final class Renewals {
 
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.LeaseKeeper");
 
+    private static final Duration FIRST_LOOK = Duration.ofSeconds(2);
+
     /** A claim that is being renewed. */
     public record Running(KeptClaim claim, LeaseWatch watch, RenewalConnections connections) {}
 
@@ -46,6 +51,7 @@ public final class Renewals {
     private final Dialect dialect;
     private final Acknowledger acknowledger;
     private final Takeover takeover;
+    private final Tickets tickets;
     private final RenewalConnections defaultConnections;
     private final Routes routes;
     private final BooleanSupplier isClosed;
@@ -53,10 +59,16 @@ public final class Renewals {
     private volatile boolean isLeaseTable;
 
     /** @param pool a pool for renewals; without it, a connection of the acknowledger's pool is reserved */
-    public Renewals(Acknowledger acknowledger, Takeover takeover, Optional<DataSource> pool, BooleanSupplier isClosed) {
+    public Renewals(
+            Acknowledger acknowledger,
+            Takeover takeover,
+            Tickets tickets,
+            Optional<DataSource> pool,
+            BooleanSupplier isClosed) {
         this.dialect = acknowledger.dialect();
         this.acknowledger = acknowledger;
         this.takeover = takeover;
+        this.tickets = tickets;
         this.isClosed = isClosed;
         this.defaultConnections = pool.<RenewalConnections>map(given -> given.equals(acknowledger.dataSource())
                         ? new RenewalConnections.Dedicated(given)
@@ -75,9 +87,19 @@ public final class Renewals {
                 timer.scheduleWithFixedDelay(this::watch, interval, interval, TimeUnit.MILLISECONDS));
     }
 
-    /** Watches the table from now on, even while no job is running here. */
+    /**
+     * Watches the table from now on, even while no job is running here. It waits for the first look, so that a process
+     * which writes at once and then exits has revoked the expired claims before that.
+     */
     public void watchNames() {
+        boolean isFirst = !isLeaseTable;
         isLeaseTable = true;
+        if (isFirst && Sessions.of(dialect).canEnd() && !isClosed.getAsBoolean()) {
+            Shared shared = Objects.requireNonNull(databases.get(defaultConnections));
+            CompletableFuture.runAsync(() -> look(shared), workers)
+                    .completeOnTimeout(null, FIRST_LOOK.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
     }
 
     /** Runs a task on a worker thread as often as the watch looks, until {@link #stop}. Its runs may overlap. */
@@ -163,7 +185,7 @@ public final class Renewals {
         Sessions sessions = Sessions.of(dialect);
         return new Shared(
                 new Signals(sessions, workers, isClosed),
-                new ExpiryWatch(takeover, sessions, connections),
+                new ExpiryWatch(takeover, sessions, tickets, connections),
                 ConcurrentHashMap.newKeySet());
     }
 
@@ -172,9 +194,13 @@ public final class Renewals {
         databases.forEach((connections, shared) -> {
             boolean isWanted = !shared.running().isEmpty() || (isLeaseTable && connections.equals(defaultConnections));
             if (isWanted && Sessions.of(dialect).canEnd()) {
-                workers.execute(() -> shared.watch().look(() -> List.copyOf(shared.running()), isLeaseTable));
+                workers.execute(() -> look(shared));
             }
         });
+    }
+
+    private void look(Shared shared) {
+        shared.watch().look(() -> List.copyOf(shared.running()), isLeaseTable);
     }
 
     private static ThreadFactory daemons(String name) {

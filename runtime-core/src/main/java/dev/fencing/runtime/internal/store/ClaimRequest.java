@@ -4,6 +4,8 @@ import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.JobId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -39,9 +41,15 @@ public record ClaimRequest(
      * @param hasReadRow if false, the claim leaves an unfinished run alone that was to be resumed, so that its record
      *     is not replaced unread
      * @param earlyAt the epoch at which the name is claimed even before it is due, unless it is paused
+     * @param tick the name is not claimed if another instance has done this tick
      */
     public record NameTerms(
-            Duration minInterval, boolean recordsEnd, OptionalLong resumes, boolean hasReadRow, OptionalLong earlyAt) {}
+            Duration minInterval,
+            boolean recordsEnd,
+            OptionalLong resumes,
+            boolean hasReadRow,
+            OptionalLong earlyAt,
+            Optional<Tick> tick) {}
 
     public static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, Optional<NameTerms> name) {
         return new ClaimRequest(
@@ -80,31 +88,54 @@ public record ClaimRequest(
                 job, limit, worker, leaseMicros, scanStart, Optional.of(token), filter, mayTakeOver, name);
     }
 
+    public ClaimRequest withWorker(String column) {
+        return new ClaimRequest(job, limit, column, leaseMicros, scanStart, done, filter, mayTakeOver, name);
+    }
+
     public ClaimRequest takingOver() {
         return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, done, filter, true, name);
     }
 
-    /** Returns a copy of this request for a name, which writes this worker column over the row that has been read. */
-    public ClaimRequest replacingWorker(String column) {
+    /** Returns a copy of this request for a name, which may replace the unfinished run that has been read. */
+    public ClaimRequest afterReading() {
         NameTerms terms = name.orElseThrow();
         return ofJob(
                 job.orElseThrow(),
-                column,
+                worker,
                 leaseMicros,
                 Optional.of(new NameTerms(
-                        terms.minInterval(), terms.recordsEnd(), terms.resumes(), true, terms.earlyAt())));
+                        terms.minInterval(),
+                        terms.recordsEnd(),
+                        terms.resumes(),
+                        true,
+                        terms.earlyAt(),
+                        terms.tick())));
     }
 
     /** Returns a copy of this request for a name, which need not wait until the row that has been read is due. */
     public ClaimRequest forOperator(LeaseRow row) {
         NameTerms terms = name.orElseThrow();
         NameTerms early = new NameTerms(
-                terms.minInterval(), true, terms.resumes(), terms.hasReadRow(), OptionalLong.of(row.epoch()));
+                terms.minInterval(),
+                true,
+                terms.resumes(),
+                terms.hasReadRow(),
+                OptionalLong.of(row.epoch()),
+                terms.tick());
         return row.sinceDue().isNegative() ? ofJob(job.orElseThrow(), worker, leaseMicros, Optional.of(early)) : this;
     }
 
     public OptionalLong earlyAt() {
         return name.map(NameTerms::earlyAt).orElse(OptionalLong.empty());
+    }
+
+    public Optional<Tick> tick() {
+        return name.flatMap(NameTerms::tick);
+    }
+
+    /** Returns the ticket that the claim of a name writes into the worker column. */
+    public Optional<Ticket> ticket() {
+        return isNamedLease() ? WorkerColumn.parse(worker).ticket() : Optional.empty();
     }
 
     public boolean isResuming() {
@@ -122,19 +153,28 @@ public record ClaimRequest(
 
     /**
      * Fills in a statement that claims by id: {@code {unclaimed}} tests the status, {@code {or early}} follows the test
-     * of the due time, {@code {if resumed}} continues the condition, and {@code {start}} the assignments. A name,
-     * unlike a job, can be claimed again after it has ended.
+     * of the due time, {@code {terms}} continues the condition, and {@code {start}} the assignments. A name, unlike a
+     * job, can be claimed again after it has ended.
      */
     public String applyTo(String statement) {
         String unclaimed = isResuming() ? "IN ({pending}, {failed})" : "IN ({pending}, {done}, {failed})";
         String early = earlyAt().isEmpty()
                 ? ""
                 : " OR {epoch} = " + earlyAt().getAsLong() + " AND NOT " + WorkerColumn.HAS_PAUSE;
+        String unlessDone = tick().isPresent() ? " AND " + Tick.IS_NOT_DONE : "";
         return statement
                 .replace(" {or early}", early)
                 .replace("{unclaimed}", isNamedLease() ? unclaimed : "= {pending}")
-                .replace(" {if resumed}", name.map(ClaimRequest::condition).orElse(""))
+                .replace(" {terms}", name.map(ClaimRequest::condition).orElse("") + unlessDone)
                 .replace("{start}", isNamedLease() ? ", {run_at} = " + start() : "");
+    }
+
+    /** Returns the parameters of such a statement: these, with those of {@code {terms}} between them. */
+    Object[] parameters(List<Object> before, Object... after) {
+        List<Object> all = new ArrayList<>(before);
+        tick().ifPresent(tick -> all.addAll(tick.patterns(ticket().orElseThrow())));
+        all.addAll(List.of(after));
+        return all.toArray();
     }
 
     private static String condition(NameTerms terms) {

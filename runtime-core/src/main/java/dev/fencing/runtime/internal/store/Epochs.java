@@ -39,8 +39,9 @@ public record Epochs(String database, JobSchema jobs) {
         return new Epochs(database + catalogAndSchema, jobs);
     }
 
-    public FencingToken token(JobId job, long epoch) {
-        return InternalAccess.token(counterOf(job), job, epoch);
+    public FencingToken token(JobId job, long epoch, Optional<Ticket> ticket) {
+        return InternalAccess.token(
+                counterOf(job), job, epoch, ticket.map(Ticket::text).orElse(""));
     }
 
     /**

@@ -8,16 +8,19 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
-/** The statements by which a {@code Takeover} finds and rescues expired claims. None of them waits for a lock. */
+/** The statements that find, rescue and revoke expired claims. Only a revocation may wait for a lock. */
 public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
 
     private static final String CLAIMED = """
-            SELECT {id}, {epoch}, CASE WHEN {lease} < {now} THEN 1 ELSE 0 END, CONCAT({lease}, '') FROM {jobs}
+            SELECT {id}, {epoch}, CASE WHEN {lease} < {now} THEN 1 ELSE 0 END, CONCAT({lease}, ''), {worker}
+              FROM {jobs}
              WHERE {status} = {claimed} {only expired}
              ORDER BY {lease} DESC
             """;
@@ -38,6 +41,12 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
                     OR CONCAT({status}, '') = {claimed} AND {lease} < {now})
             """;
 
+    /** The row stays claimed and expired, like that of a dead worker, so its run is resumed or reported as usual. */
+    private static final String REVOKE = """
+            UPDATE {jobs} SET {worker} = REPLACE({worker}, ?, '')
+             WHERE {id} = ? AND {worker} LIKE ? AND CONCAT({status}, '') = {claimed} AND {lease} < {later}
+            """;
+
     /** Whether the due time is the record of a takeover, all of which lie before this date. */
     public static final String HAS_RECORD = "{run_at} < TIMESTAMP '2020-01-01 00:00:00'";
 
@@ -55,7 +64,7 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
      *
      * @param expiry the end of its lease as text, which changes with each renewal
      */
-    public record Held(ClaimMark claim, boolean isExpired, String expiry) {}
+    public record Held(ClaimMark claim, boolean isExpired, String expiry, Optional<Ticket> ticket) {}
 
     /** Returns the claims in the table, the latest expiry first. With the table's index it reads no finished job. */
     public List<Held> held(Connection connection, boolean isOnlyExpired) throws SQLException {
@@ -65,7 +74,8 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
                 ResultSet rows = statement.executeQuery()) {
             while (rows.next()) {
                 ClaimMark claim = new ClaimMark(jobs, new JobId(rows.getObject(1)), rows.getLong(2));
-                held.add(new Held(claim, rows.getInt(3) == 1, String.valueOf(rows.getString(4))));
+                WorkerColumn worker = WorkerColumn.parse(String.valueOf(rows.getString(5)));
+                held.add(new Held(claim, rows.getInt(3) == 1, String.valueOf(rows.getString(4)), worker.ticket()));
             }
         }
         return held;
@@ -92,6 +102,18 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
         String probe = jobs.sql("SELECT 1 FROM {jobs} WHERE {id} = ? ") + dialect.tryUpdateLock();
         return !Jdbc.exists(connection, probe, id(claim))
                 && claimable(connection, claim.job()).equals(Optional.of(claim));
+    }
+
+    /** Removes a claim's ticket if its lease has been expired for this long. Waits for the row for up to a second. */
+    public boolean revoke(Connection connection, ClaimMark claim, Ticket ticket, Duration expiredFor)
+            throws SQLException {
+        if (new SideRenewals(dialect).wasValid(connection, claim, expiredFor)) {
+            return false;
+        }
+        Object[] values = {
+            ticket.text(), id(claim), "%" + ticket.text() + "%", -TimeUnit.MICROSECONDS.convert(expiredFor)
+        };
+        return Jdbc.updateWithin(connection, 1, dialect.withClock(jobs.sql(REVOKE)), values) == 1;
     }
 
     /** Locks the rows of expired claims, except those that are locked already. Requires a transaction. */

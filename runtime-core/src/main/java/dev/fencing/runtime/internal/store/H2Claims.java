@@ -25,7 +25,7 @@ record H2Claims(Dialect dialect) implements Claims {
                 UPDATE {jobs}
                    SET {status} = {claimed}, {worker} = ?, {epoch} = {epoch} + 1,
                        {lease} = DATEADD(MICROSECOND, ?, CURRENT_TIMESTAMP){start}
-                 WHERE {id} = ? AND {status} {unclaimed} AND ({run_at} <= CURRENT_TIMESTAMP {or early}) {if resumed})
+                 WHERE {id} = ? AND {status} {unclaimed} AND ({run_at} <= CURRENT_TIMESTAMP {or early}) {terms})
             """;
 
     private static final String CREATE = """
@@ -48,7 +48,8 @@ record H2Claims(Dialect dialect) implements Claims {
         }
         Object job = dialect.bindable(request.job().orElseThrow().value());
         String sql = dialect.withClock(jobs.sql(request.applyTo(CLAIM_ONE)));
-        return ClaimedJob.query(connection, sql, request.worker(), request.leaseMicros(), job);
+        return ClaimedJob.query(
+                connection, sql, request.parameters(List.of(request.worker(), request.leaseMicros(), job)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.fencing.runtime.internal.store;
 
 import dev.fencing.runtime.Acknowledgement;
 import dev.fencing.runtime.FencingToken;
+import dev.fencing.runtime.InternalAccess;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.BatchCounts;
 import dev.fencing.runtime.internal.jdbc.Dialect;
@@ -14,16 +15,17 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The statements by which a holder renews, completes, fails or releases its job. Each requires the job's id, the epoch
- * and the claimed status. Every update count is checked, and the row is read only to explain a count of 0.
+ * and the claimed status, and for a name the {@link Ticket}. Every update count is checked, and the row is read only to
+ * explain a count of 0.
  */
 public final class JobStatements {
 
@@ -34,6 +36,8 @@ public final class JobStatements {
      * away.
      */
     private static final String HELD = " WHERE {id} = ? AND {epoch} = ? AND CONCAT({status}, '') = {claimed}";
+
+    private static final String HELD_WITH_TICKET = HELD + " AND {worker} LIKE ?";
 
     private static final String RENEW = "UPDATE {jobs} SET {lease} = {later}" + HELD;
     public static final String COMPLETE = "UPDATE {jobs} SET {status} = {done}, {lease} = NULL" + HELD;
@@ -66,7 +70,7 @@ public final class JobStatements {
             SELECT ?, {pending}, {now}, COALESCE(MAX(purged.{epoch}), 0) FROM {jobs} AS purged WHERE purged.{id} = %s
             """.formatted(Purge.FLOOR);
 
-    private static final String READ_STATE = "SELECT {epoch}, {status} FROM {jobs} WHERE {id} = ? ";
+    private static final String READ_STATE = "SELECT {epoch}, {status}, {worker} FROM {jobs} WHERE {id} = ? ";
 
     public static final String SHARE = "SELECT 1 FROM {jobs}" + HELD + " FOR SHARE";
 
@@ -122,7 +126,7 @@ public final class JobStatements {
     public Acknowledgement renew(Connection connection, FencingToken token, long leaseMicros, int seconds)
             throws SQLException {
         epochs.requireOwn(token);
-        if (Jdbc.updateWithin(connection, seconds, sql(RENEW), parameters(token, leaseMicros)) == 1) {
+        if (Jdbc.updateWithin(connection, seconds, sql(RENEW, token), parameters(token, leaseMicros)) == 1) {
             return new Acknowledgement.Accepted(token);
         }
         Acknowledgement state = readState(connection, token, "FOR UPDATE", seconds);
@@ -147,7 +151,9 @@ public final class JobStatements {
 
     public boolean isHeldAndUnlocked(Connection connection, FencingToken token) throws SQLException {
         return Jdbc.exists(
-                connection, sql("SELECT 1 FROM {jobs}" + HELD + " " + dialect.tryUpdateLock()), parameters(token));
+                connection,
+                sql("SELECT 1 FROM {jobs}" + HELD + " " + dialect.tryUpdateLock(), token),
+                parameters(token));
     }
 
     /** Reads the state of the claim without a lock. */
@@ -158,7 +164,7 @@ public final class JobStatements {
     public Acknowledgement acknowledge(
             Connection connection, String statement, FencingToken token, Object... leadingValues) throws SQLException {
         epochs.requireOwn(token);
-        String sql = sql(statement);
+        String sql = sql(statement, token);
         Object[] parameters = parameters(token, leadingValues);
         if (Jdbc.update(connection, sql, parameters) == 1) {
             return new Acknowledgement.Accepted(token);
@@ -180,7 +186,7 @@ public final class JobStatements {
                 + " was not updated. Check for a trigger that discards updates.");
     }
 
-    /** Acknowledges many claims as one batch, in the connection's transaction. */
+    /** Acknowledges many claims of queued jobs as one batch, in the connection's transaction. */
     public List<Acknowledgement> acknowledgeAll(Connection connection, String statement, List<FencingToken> tokens)
             throws SQLException {
         int[] counts;
@@ -208,7 +214,12 @@ public final class JobStatements {
         epochs.requireOwn(token);
         OptionalLong step = dialect.clusterStep();
         if (step.isPresent()) {
-            Jdbc.update(connection, sql(TOUCH), parameters(token, -step.getAsLong()));
+            Jdbc.update(
+                    connection,
+                    sql(TOUCH),
+                    -step.getAsLong(),
+                    dialect.bindable(token.jobId().value()),
+                    token.epoch());
         }
         return readState(connection, token, dialect.shareLock(), 0);
     }
@@ -228,7 +239,7 @@ public final class JobStatements {
                 }
                 long epoch = row.getLong(1);
                 String status = row.getString(2);
-                if (epoch != token.epoch()) {
+                if (epoch != token.epoch() || lacksTicket(Objects.requireNonNullElse(row.getString(3), ""), token)) {
                     return new Acknowledgement.Superseded(token, epoch);
                 }
                 return jobs.claimedStatus().equals(status)
@@ -236,6 +247,12 @@ public final class JobStatements {
                         : new Acknowledgement.NotHeld(token, status);
             }
         }
+    }
+
+    /** A pause overwrites the worker column of a run that has ended. That does not make it another claim. */
+    private static boolean lacksTicket(String worker, FencingToken token) {
+        return !worker.contains(InternalAccess.ticket(token))
+                && !WorkerColumn.parse(worker).isPaused();
     }
 
     public void enqueue(Connection connection, JobId job, long delayMicros) throws SQLException {
@@ -263,11 +280,21 @@ public final class JobStatements {
         }
     }
 
+    /** Returns the parameters of a statement from {@link #sql(String, FencingToken)}. */
     public Object[] parameters(FencingToken token, Object... leadingValues) {
-        Object[] parameters = Arrays.copyOf(leadingValues, leadingValues.length + 2, Object[].class);
-        parameters[leadingValues.length] = dialect.bindable(token.jobId().value());
-        parameters[leadingValues.length + 1] = token.epoch();
-        return parameters;
+        List<Object> parameters = new ArrayList<>(List.of(leadingValues));
+        parameters.add(dialect.bindable(token.jobId().value()));
+        parameters.add(token.epoch());
+        String ticket = InternalAccess.ticket(token);
+        if (!ticket.isEmpty()) {
+            parameters.add("%" + ticket + "%");
+        }
+        return parameters.toArray();
+    }
+
+    /** Returns a statement that requires this claim to be held. */
+    public String sql(String statement, FencingToken token) {
+        return sql(InternalAccess.ticket(token).isEmpty() ? statement : statement.replace(HELD, HELD_WITH_TICKET));
     }
 
     public String sql(String statement) {

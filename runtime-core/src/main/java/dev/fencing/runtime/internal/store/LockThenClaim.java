@@ -19,7 +19,7 @@ final class LockThenClaim {
     private static final String LOCK_ONE = """
             SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
-             WHERE {id} = ? {if resumed}
+             WHERE {id} = ? {terms}
                AND ({status} {unclaimed} AND ({run_at} <= {now} {or early}) OR {status} = {claimed} AND {lease} < {now})
                FOR UPDATE SKIP LOCKED
             """;
@@ -89,7 +89,8 @@ final class LockThenClaim {
             return ClaimedJob.query(
                     connection,
                     sql(LOCK_ONE, 1),
-                    dialect.bindable(request.job().get().value()));
+                    request.parameters(
+                            List.of(dialect.bindable(request.job().get().value()))));
         }
         Object[] filter = request.filter().parameters(dialect).toArray();
         List<ClaimedJob> locked =

@@ -32,7 +32,7 @@ record MariaDbClaims(Dialect dialect) implements Claims {
               STRAIGHT_JOIN {jobs} AS j ON j.{id} = free.job
                SET j.{status} = {claimed}, j.{worker} = ?, j.{epoch} = LAST_INSERT_ID(j.{epoch} + 1),
                    j.{lease} = {later}{start}
-             WHERE j.{status} {unclaimed} AND (j.{run_at} <= {now} {or early}) {if resumed}
+             WHERE j.{status} {unclaimed} AND (j.{run_at} <= {now} {or early}) {terms}
             """;
 
     private static final String CREATE = """
@@ -58,7 +58,7 @@ record MariaDbClaims(Dialect dialect) implements Claims {
             Jdbc.execute(connection, READ_COMMITTED);
             return new LockThenClaim(dialect, jobs, request).run(connection);
         }
-        return claimOne(connection, jobs, request, request.applyTo(CLAIM_ONE));
+        return claimOne(connection, jobs, request, request.applyTo(CLAIM_ONE), request.parameters(values(request)));
     }
 
     /** Reads first, because the insert would wait for a paused worker that has locked the row. */
@@ -67,7 +67,8 @@ record MariaDbClaims(Dialect dialect) implements Claims {
         try {
             return new NameRows(dialect, jobs).exists(connection, request.job().orElseThrow())
                     ? List.of()
-                    : claimOne(connection, jobs, request, CREATE);
+                    : claimOne(
+                            connection, jobs, request, CREATE, values(request).toArray());
         } catch (SQLException e) {
             if (dialect.isDuplicateKey(e)) {
                 return List.of();
@@ -76,12 +77,17 @@ record MariaDbClaims(Dialect dialect) implements Claims {
         }
     }
 
-    private List<ClaimedJob> claimOne(Connection connection, JobSchema jobs, ClaimRequest request, String claim)
+    private List<Object> values(ClaimRequest request) {
+        return List.of(dialect.bindable(request.job().orElseThrow().value()), request.worker(), request.leaseMicros());
+    }
+
+    private List<ClaimedJob> claimOne(
+            Connection connection, JobSchema jobs, ClaimRequest request, String claim, Object[] parameters)
             throws SQLException {
         JobId job = request.job().orElseThrow();
         String sql = dialect.withClock(jobs.sql(claim));
         try (PreparedStatement statement = connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
-            Jdbc.bind(statement, dialect.bindable(job.value()), request.worker(), request.leaseMicros());
+            Jdbc.bind(statement, parameters);
             if (statement.executeUpdate() == 0) {
                 return List.of();
             }

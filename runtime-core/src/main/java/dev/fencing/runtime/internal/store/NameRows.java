@@ -47,7 +47,13 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
              ORDER BY {lease} DESC LIMIT {limit}
             """;
 
-    private static final String BY_EPOCH = " WHERE {id} = ? AND {epoch} = ? ";
+    private static final String SET_WORKER = """
+            UPDATE {jobs} SET {worker} = ?
+             WHERE {id} = ? AND {epoch} = ? AND COALESCE({worker}, '') LIKE ? AND COALESCE({worker}, '') <> ?
+            """;
+
+    /** How many characters fit into the columns for the name and the worker. */
+    public record Widths(int name, int worker) {}
 
     /** The database may match the name without regard to case, so the row's own id is ignored. */
     public LeaseRow read(Connection connection, JobId name) throws SQLException {
@@ -98,24 +104,39 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
                 .toList();
     }
 
-    /** Replaces the worker column if the row still has this epoch, and returns whether that has changed it. */
+    /**
+     * Replaces the worker column, and returns whether that has changed it. The row must still have this epoch and the
+     * new column's ticket, so that a claim which has been lost meanwhile does not come back.
+     */
     public boolean setWorker(Connection connection, JobId name, long epoch, String worker, int seconds)
             throws SQLException {
-        String sql = jobs.sql("UPDATE {jobs} SET {worker} = ?" + BY_EPOCH + "AND COALESCE({worker}, '') <> ?");
-        return Jdbc.updateWithin(connection, seconds, sql, worker, name.value(), epoch, worker) == 1;
+        String ticket = WorkerColumn.parse(worker).ticket().map(Ticket::text).orElse("");
+        return Jdbc.updateWithin(
+                        connection,
+                        seconds,
+                        jobs.sql(SET_WORKER),
+                        worker,
+                        name.value(),
+                        epoch,
+                        "%" + ticket + "%",
+                        worker)
+                == 1;
     }
 
     public boolean exists(Connection connection, JobId name) throws SQLException {
         return Jdbc.exists(connection, jobs.sql("SELECT 1 FROM {jobs} WHERE {id} = ?"), name.value());
     }
 
-    /** Returns how many characters fit into a column. */
-    public int width(Connection connection, String column) throws SQLException {
+    public Widths widths(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet none = statement.executeQuery(jobs.sql("SELECT " + column + " FROM {jobs} WHERE 1 = 0"))) {
-            int length = none.getMetaData().getPrecision(1);
-            return length > 0 ? length : Integer.MAX_VALUE;
+                ResultSet none = statement.executeQuery(jobs.sql("SELECT {id}, {worker} FROM {jobs} WHERE 1 = 0"))) {
+            return new Widths(width(none, 1), width(none, 2));
         }
+    }
+
+    private static int width(ResultSet rows, int column) throws SQLException {
+        int length = rows.getMetaData().getPrecision(column);
+        return length > 0 ? length : Integer.MAX_VALUE;
     }
 
     /** Returns the id of the reserved row that holds one fact about a name. */

@@ -27,7 +27,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
             WITH free AS MATERIALIZED (
                 SELECT {id} AS job, CASE WHEN {status} = {claimed} THEN {epoch} END AS replaced
                   FROM {jobs}
-                 WHERE {id} = ? {if resumed}
+                 WHERE {id} = ? {terms}
                    AND (CONCAT({status}, '') {unclaimed} AND ({run_at} <= clock_timestamp() {or early})
                         OR CONCAT({status}, '') = {claimed} AND {lease} < clock_timestamp() AND {may take over})
                    FOR NO KEY UPDATE SKIP LOCKED
@@ -148,9 +148,10 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
                     : ClaimedJob.query(
                             connection,
                             dialect.withClock(jobs.sql(withNextEpoch(claimOne(request), nextEpoch))),
-                            dialect.bindable(request.job().get().value()),
-                            request.worker(),
-                            request.leaseMicros());
+                            request.parameters(
+                                    List.of(dialect.bindable(request.job().get().value())),
+                                    request.worker(),
+                                    request.leaseMicros()));
         } catch (SQLException e) {
             boolean isCounterBehind = e.getMessage() != null && e.getMessage().contains(BEHIND);
             throw isCounterBehind ? CounterRow.isBehind(jobs, e) : e;

@@ -24,7 +24,7 @@ public record SideRenewals(Dialect dialect) {
             INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}, {lease}) VALUES (?, {done}, {now}, ?, {later})
             """;
 
-    private static final String IS_VALID = "SELECT 1 FROM {jobs} WHERE {id} = ? AND {lease} >= {now}";
+    private static final String IS_VALID = "SELECT 1 FROM {jobs} WHERE {id} = ? AND {lease} >= {later}";
 
     /** Extends the claim's lease from the database's current time. Requires auto-commit mode. */
     public void extend(Connection connection, ClaimMark claim, Duration lease) throws SQLException {
@@ -44,7 +44,13 @@ public record SideRenewals(Dialect dialect) {
     }
 
     public boolean isValid(Connection connection, ClaimMark claim) throws SQLException {
-        return claim.job().value() instanceof String && Jdbc.exists(connection, sql(claim, IS_VALID), id(claim));
+        return wasValid(connection, claim, Duration.ZERO);
+    }
+
+    /** Whether the second row is valid, or has expired at most this long ago. */
+    boolean wasValid(Connection connection, ClaimMark claim, Duration ago) throws SQLException {
+        return claim.job().value() instanceof String
+                && Jdbc.exists(connection, sql(claim, IS_VALID), id(claim), -TimeUnit.MICROSECONDS.convert(ago));
     }
 
     public void remove(Connection connection, ClaimMark claim) throws SQLException {

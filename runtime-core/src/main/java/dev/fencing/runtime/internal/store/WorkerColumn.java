@@ -11,14 +11,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What the worker column of a lease row says, as in {@code pid-7@web-1 #5e1f09c2 [run:c:1k3f9a2:b80x:mjp3k2l1:0]
- * (attempt 2)}. Each claim replaces all of it, so a claim of an earlier release, or one that must not be resumed,
- * leaves no record of a run.
+ * What the worker column of a lease row says, as in {@code pid-7@web-1 ^5e1f0k ~k3f9a0c9d4/30 #5e1f09c2
+ * [run:c:1k3f9a2:b80x:mjp3k2l1:0] (attempt 2)}. Each claim replaces all of it, so a claim of an earlier release, or one
+ * that must not be resumed, leaves no record of a run. Earlier releases take the tick and the ticket for part of the
+ * name.
  *
  * @param name the worker's own name
+ * @param tick present only if a cron timer has begun the run
+ * @param ticket empty if the claim has been revoked, or is that of an earlier release
  * @param run present only if the claim has asked for its run to be resumed
  */
-public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attempt) {
+public record WorkerColumn(
+        String name, Optional<Tick> tick, Optional<Ticket> ticket, Optional<Run> run, Mark mark, int attempt) {
 
     /** What has been done about a run since its claim. With a pause, the name is the operator's reason. */
     public enum Mark {
@@ -59,11 +63,6 @@ public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attemp
                     .mapToObj(i -> schedule.substring(i * TIMER_LENGTH, (i + 1) * TIMER_LENGTH))
                     .toList();
         }
-
-        /** Workers of release 0.4.0 tell the methods that share a name apart by this text. */
-        public String methodMark() {
-            return " #" + method;
-        }
     }
 
     /**
@@ -78,7 +77,7 @@ public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attemp
             Owner owner, boolean repeatsFailures, boolean isByOperator, Instant firstStart, int earlierStarts) {
 
         private String text() {
-            return owner.methodMark() + " [run:" + (repeatsFailures ? "f" : "c") + (isByOperator ? "o" : "") + ":"
+            return " #" + owner.method() + " [run:" + (repeatsFailures ? "f" : "c") + (isByOperator ? "o" : "") + ":"
                     + owner.application() + ":"
                     + owner.schedule() + ":" + Long.toString(Math.max(0, firstStart.toEpochMilli()), 36) + ":"
                     + earlierStarts + "]";
@@ -98,9 +97,17 @@ public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attemp
     static final String HAS_PAUSE = "COALESCE({worker}, '') LIKE '% (paused%) (attempt 5)'";
 
     private static final Pattern FORMAT = Pattern.compile(
-            "(.*?)(?: #([0-9a-f]{8}) \\[run:([cf]o?):([0-9a-z]*):([0-9a-z]*):([0-9a-z]{1,12}):(\\d{1,9})])?"
-                    + "( \\((?:reported|stopped|paused|paused, done)\\))?(?: \\(attempt (\\d{1,9})\\))?",
+            "(?<name>.*?)(?<tick>" + Tick.FORMAT + ")?(?<ticket>" + Ticket.FORMAT + ")?"
+                    + "(?: #(?<method>[0-9a-f]{8}) \\[run:(?<kind>[cf]o?):(?<application>[0-9a-z]*)"
+                    + ":(?<schedule>[0-9a-z]*):(?<start>[0-9a-z]{1,12}):(?<starts>\\d{1,9})])?"
+                    + "(?<mark> \\((?:reported|stopped|paused|paused, done)\\))?"
+                    + "(?: \\(attempt (?<attempt>\\d{1,9})\\))?",
             Pattern.DOTALL);
+
+    /** Returns a column that is not yet that of a claim. */
+    public static WorkerColumn of(String name, Optional<Run> run, Mark mark, int attempt) {
+        return new WorkerColumn(name, Optional.empty(), Optional.empty(), run, mark, attempt);
+    }
 
     /** Reads a column of any release. Text in another format is all name. */
     public static WorkerColumn parse(String text) {
@@ -108,28 +115,34 @@ public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attemp
         if (!parts.matches()) {
             throw new AssertionError("Any text matches.");
         }
-        Optional<Run> run = Optional.ofNullable(parts.group(2))
+        Optional<Run> run = Optional.ofNullable(parts.group("method"))
                 .map(method -> new Run(
-                        new Owner(parts.group(4), method, parts.group(5)),
-                        parts.group(3).startsWith("f"),
-                        parts.group(3).endsWith("o"),
-                        Instant.ofEpochMilli(Long.parseLong(parts.group(6), 36)),
-                        Integer.parseInt(parts.group(7))));
-        int attempt = parts.group(9) == null ? 1 : Integer.parseInt(parts.group(9));
+                        new Owner(parts.group("application"), method, parts.group("schedule")),
+                        parts.group("kind").startsWith("f"),
+                        parts.group("kind").endsWith("o"),
+                        Instant.ofEpochMilli(Long.parseLong(parts.group("start"), 36)),
+                        Integer.parseInt(parts.group("starts"))));
+        int attempt = parts.group("attempt") == null ? 1 : Integer.parseInt(parts.group("attempt"));
         Mark mark = Stream.of(Mark.values())
-                .filter(each -> each.text.equals(parts.group(8)))
+                .filter(each -> each.text.equals(parts.group("mark")))
                 .findFirst()
                 .orElse(Mark.NONE);
-        WorkerColumn column = new WorkerColumn(parts.group(1), run, mark, attempt);
+        WorkerColumn column = new WorkerColumn(
+                parts.group("name"),
+                Optional.ofNullable(parts.group("tick")).map(Tick::parse),
+                Optional.ofNullable(parts.group("ticket")).map(Ticket::parse),
+                run,
+                mark,
+                attempt);
         // A reason is an operator's text, whatever it looks like.
         return column.isPaused()
-                ? new WorkerColumn(text.substring(0, parts.start(8)), Optional.empty(), mark, 1)
+                ? of(text.substring(0, parts.start("mark")), Optional.empty(), mark, 1)
                 : column.marked(mark);
     }
 
     /** Returns the whole text for a pause. */
     public static String ofPause(String reason, Mark mark) {
-        return new WorkerColumn(reason, Optional.empty(), mark, 1).text(Integer.MAX_VALUE);
+        return of(reason, Optional.empty(), mark, 1).text(Integer.MAX_VALUE);
     }
 
     /** Whether nobody needs to be told of the run any longer. */
@@ -165,12 +178,22 @@ public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attemp
     }
 
     public WorkerColumn marked(Mark other) {
-        return new WorkerColumn(name, run, other, other == Mark.STOPPED ? 1 : attempt);
+        return new WorkerColumn(name, tick, ticket, run, other, other == Mark.STOPPED ? 1 : attempt);
+    }
+
+    public WorkerColumn withTick(Optional<Tick> other) {
+        return new WorkerColumn(name, other, ticket, run, mark, attempt);
+    }
+
+    public WorkerColumn withTicket(Optional<Ticket> other) {
+        return new WorkerColumn(name, tick, other, run, mark, attempt);
     }
 
     public WorkerColumn withEarlierStarts(int count) {
         return new WorkerColumn(
                 name,
+                tick,
+                ticket,
                 run.map(begun -> new Run(
                         begun.owner(), begun.repeatsFailures(), begun.isByOperator(), begun.firstStart(), count)),
                 mark,
@@ -178,15 +201,21 @@ public record WorkerColumn(String name, Optional<Run> run, Mark mark, int attemp
     }
 
     /**
-     * Returns the text for a column of this width. A long name loses its beginning. If there is no room even for the
-     * record of the run, that is left out, and the run is reported instead of being resumed.
+     * Returns the text for a column of this width. A long name loses its beginning. If the notes alone are too long,
+     * the tick is left out, and then the record of the run, which is then reported instead of being resumed.
      */
     public String text(int width) {
         // Workers of release 0.4.0 resume any unfinished run, unless it has had five attempts.
         int shown = isOperators() ? 5 : attempt;
         String end = mark.text + (shown == 1 ? "" : " (attempt " + shown + ")");
-        String notes = run.map(Run::text).orElse("") + end;
-        String text = name + (notes.length() <= width ? notes : end);
+        String claim = ticket.map(Ticket::text).orElse("");
+        String withRun = claim + run.map(Run::text).orElse("") + end;
+        String withTick = tick.map(Tick::text).orElse("") + withRun;
+        String notes = Stream.of(withTick, withRun)
+                .filter(each -> each.length() <= width)
+                .findFirst()
+                .orElse(claim + end);
+        String text = name + notes;
         int surplus = text.codePointCount(0, text.length()) - width;
         return surplus > 0 ? text.substring(text.offsetByCodePoints(0, surplus)) : text;
     }
