@@ -203,9 +203,15 @@ public record JobAdvice(CallGraph graph) {
             boolean isCommandLine = member.method().name().equals("run") && type.equals("java.lang.String[]");
             return !isCommandLine;
         }
-        // Without a class path, a name may come from any wildcard import. The start has the last word on those.
-        return !KotlinLibrary.isContinuation(type)
-                && graph.module().names(member.in().file()).possible(type).noneMatch(BackgroundWork::describesRun);
+        return !KotlinLibrary.isContinuation(type) && meanings(type, member).noneMatch(BackgroundWork::describesRun);
+    }
+
+    /** Without a class path, an unknown name may come from any wildcard import. The start has the last word on it. */
+    private Stream<String> meanings(String type, Member member) {
+        boolean isPrimitive = type.matches("[a-z]+");
+        return isPrimitive || graph.module().type(type).isPresent()
+                ? Stream.of(type)
+                : graph.module().names(member.in().file()).possible(type);
     }
 
     /** Returns the name for a lease that covers all of a member's work. */
