@@ -27,7 +27,8 @@ import java.util.Optional;
  *         .run(JobId.of(42));
  * }</pre>
  *
- * <p>For the lease table, start with {@code ofLeases}, which also covers names whose rows were lost.
+ * <p>For the lease table, start with {@code ofLeases}, which also covers names whose rows were lost. Its fenced
+ * transactions are safe without a reset, but tables with the epoch predicate are not.
  */
 @CheckReturnValue
 public final class EpochReset {

@@ -4,7 +4,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ final class CronTicks implements TaskScheduler {
 
     private final ScheduledTaskRegistrar registrar;
     private final TaskScheduler scheduler;
-    private final Map<Trigger, Target> unscheduled = new IdentityHashMap<>();
+    private final IdentityHashMap<Trigger, Target> unscheduled = new IdentityHashMap<>();
 
     private CronTicks(ScheduledTaskRegistrar registrar, TaskScheduler scheduler) {
         this.registrar = registrar;
