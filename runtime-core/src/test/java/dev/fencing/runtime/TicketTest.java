@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,9 @@ class TicketTest {
                         .isInstanceOf(FencedOutException.class)
                         .hasMessageContaining("the database has lost the claim");
                 Thread.interrupted();
-                instance.arbiter.release(successor.get()).orThrow();
+                instance.arbiter
+                        .release(Objects.requireNonNull(successor.get()))
+                        .orThrow();
                 assertThat(instance.leases.runIfFree("prices", "worker", MINUTE, write))
                         .isTrue();
                 service.execute("DELETE FROM fencing_lease");
