@@ -65,7 +65,9 @@ final class BeanJob {
     }
 
     JobSpec spec() {
-        JobSpec spec = method.options().applyTo(jobs().spec());
+        JobSpec spec = method.options()
+                .applyTo(jobs().spec())
+                .withConstantName(method.name().constant().isPresent());
         return method.options().standsBy() ? spec.declaredAs(method.name().template(), owner.obtain()) : spec;
     }
 

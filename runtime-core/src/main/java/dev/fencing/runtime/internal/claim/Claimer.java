@@ -82,8 +82,12 @@ public record Claimer(
     }
 
     /** Claims a name whose row does not exist yet. */
-    Optional<Lease> create(ClaimRequest request, Duration lease) throws SQLException {
-        return issue(request, lease, true, connection -> Claims.of(dialect).create(connection, epochs.jobs(), request))
+    Optional<Lease> create(ClaimRequest request, Duration lease, long above) throws SQLException {
+        return issue(
+                        request,
+                        lease,
+                        true,
+                        connection -> Claims.of(dialect).create(connection, epochs.jobs(), request, above))
                 .stream()
                 .findFirst();
     }

@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Acquires the names of one lease table. A free name takes one write, also on first use. Thread-safe. */
+/** Acquires the names of one lease table. A free name takes one write. Thread-safe. */
 public final class NameClaimer {
 
     /** A claim, or the reason why there is none. The row is empty if another worker was quicker after it was read. */
@@ -75,7 +75,9 @@ public final class NameClaimer {
         Optional<Lease> claim;
         try {
             ClaimRequest first = withNewTicket(request);
-            claim = known.add(name) ? create(first, lease) : claimer.claimAtOnce(first, lease);
+            // A constant name is created only once a read has shown that it is new.
+            boolean isLikelyNew = !request.hasConstantName() && known.add(name);
+            claim = isLikelyNew ? create(first, lease) : claimer.claimAtOnce(first, lease);
         } catch (SQLTransactionRollbackException conflict) {
             claim = Optional.empty();
         }
@@ -218,7 +220,9 @@ public final class NameClaimer {
 
     private Optional<Lease> create(ClaimRequest request, Duration lease) throws SQLException {
         if (jobs.sharedCounter().isEmpty()) {
-            return claimer.create(request, lease);
+            // The name may be a job's new one. Rows with the epoch predicate then have the epochs of its old name.
+            long above = request.hasConstantName() ? use(rows::greatestEpoch) : 0;
+            return claimer.create(request, lease, above);
         }
         JobId name = request.job().orElseThrow();
         use(connection -> {

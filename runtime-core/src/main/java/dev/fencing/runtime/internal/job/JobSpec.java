@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param declaredName the name under which listeners receive the runs, if it is not that of the lease
  * @param worker recorded for diagnosis only
  * @param tick present if this call is a firing of a cron timer, which only one instance is to run
+ * @param hasConstantName whether the job is known to use one name for all its calls
  */
 public record JobSpec(
         Optional<String> declaredName,
@@ -23,7 +24,8 @@ public record JobSpec(
         Optional<Duration> maxRunTime,
         Duration minInterval,
         IfHeld ifHeld,
-        Optional<Tick> tick) {
+        Optional<Tick> tick,
+        boolean hasConstantName) {
 
     /** What a call does if its name is held, and what becomes of a run that does not succeed. */
     public enum Mode {
@@ -62,34 +64,44 @@ public record JobSpec(
             Optional.empty(),
             Duration.ZERO,
             new IfHeld(Mode.WAIT, Duration.ZERO),
-            Optional.empty());
+            Optional.empty(),
+            false);
 
     public JobSpec {
         requireNotNegative("minimum interval", minInterval);
     }
 
     public JobSpec declaredAs(String job, Owner newOwner) {
-        return new JobSpec(Optional.of(job), newOwner, worker, lease, maxRunTime, minInterval, ifHeld, tick);
+        return new JobSpec(
+                Optional.of(job), newOwner, worker, lease, maxRunTime, minInterval, ifHeld, tick, hasConstantName);
     }
 
     public JobSpec by(String newWorker, Duration newLease) {
-        return new JobSpec(declaredName, owner, newWorker, newLease, maxRunTime, minInterval, ifHeld, tick);
+        return new JobSpec(
+                declaredName, owner, newWorker, newLease, maxRunTime, minInterval, ifHeld, tick, hasConstantName);
     }
 
     public JobSpec withMaxRunTime(Duration limit) {
-        return new JobSpec(declaredName, owner, worker, lease, Optional.of(limit), minInterval, ifHeld, tick);
+        return new JobSpec(
+                declaredName, owner, worker, lease, Optional.of(limit), minInterval, ifHeld, tick, hasConstantName);
     }
 
     public JobSpec withMinInterval(Duration interval) {
-        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, interval, ifHeld, tick);
+        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, interval, ifHeld, tick, hasConstantName);
     }
 
     public JobSpec with(IfHeld newIfHeld) {
-        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, minInterval, newIfHeld, tick);
+        return new JobSpec(
+                declaredName, owner, worker, lease, maxRunTime, minInterval, newIfHeld, tick, hasConstantName);
     }
 
     public JobSpec withTick(Optional<Tick> firing) {
-        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, minInterval, ifHeld, firing);
+        return new JobSpec(
+                declaredName, owner, worker, lease, maxRunTime, minInterval, ifHeld, firing, hasConstantName);
+    }
+
+    public JobSpec withConstantName(boolean isConstant) {
+        return new JobSpec(declaredName, owner, worker, lease, maxRunTime, minInterval, ifHeld, tick, isConstant);
     }
 
     public boolean standsBy() {
@@ -111,7 +123,7 @@ public record JobSpec(
                 workerColumn,
                 ClaimRequest.micros(lease),
                 Optional.of(new ClaimRequest.NameTerms(
-                        minInterval, standsBy(), resumes, false, OptionalLong.empty(), tick)));
+                        minInterval, standsBy(), resumes, false, OptionalLong.empty(), tick, hasConstantName)));
     }
 
     public static Duration requireNotNegative(String what, Duration duration) {

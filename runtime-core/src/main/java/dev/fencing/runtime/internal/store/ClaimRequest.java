@@ -42,6 +42,7 @@ public record ClaimRequest(
      *     is not replaced unread
      * @param earlyAt the epoch at which the name is claimed even before it is due, unless it is paused
      * @param tick the name is not claimed if another instance has done this tick
+     * @param isConstant whether all calls of the job have this name, so that there are few such names
      */
     public record NameTerms(
             Duration minInterval,
@@ -49,7 +50,8 @@ public record ClaimRequest(
             OptionalLong resumes,
             boolean hasReadRow,
             OptionalLong earlyAt,
-            Optional<Tick> tick) {}
+            Optional<Tick> tick,
+            boolean isConstant) {}
 
     public static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, Optional<NameTerms> name) {
         return new ClaimRequest(
@@ -109,7 +111,8 @@ public record ClaimRequest(
                         terms.resumes(),
                         true,
                         terms.earlyAt(),
-                        terms.tick())));
+                        terms.tick(),
+                        terms.isConstant())));
     }
 
     /** Returns a copy of this request for a name, which need not wait until the row that has been read is due. */
@@ -121,7 +124,8 @@ public record ClaimRequest(
                 terms.resumes(),
                 terms.hasReadRow(),
                 OptionalLong.of(row.epoch()),
-                terms.tick());
+                terms.tick(),
+                terms.isConstant());
         return row.sinceDue().isNegative() ? ofJob(job.orElseThrow(), worker, leaseMicros, Optional.of(early)) : this;
     }
 
@@ -140,6 +144,10 @@ public record ClaimRequest(
 
     public boolean isResuming() {
         return name.filter(terms -> terms.resumes().isPresent()).isPresent();
+    }
+
+    public boolean hasConstantName() {
+        return name.filter(NameTerms::isConstant).isPresent();
     }
 
     public boolean isNamedLease() {

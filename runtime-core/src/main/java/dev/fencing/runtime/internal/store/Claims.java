@@ -32,8 +32,9 @@ public interface Claims {
     long moveSharedCounter(Connection connection, JobSchema jobs, long atLeast) throws SQLException;
 
     /**
-     * Creates the row of a name as claimed, with an epoch above the floor of {@link Purge}. Returns nothing if the row
-     * exists, without waiting for its lock. Requires auto-commit mode and per-job counters.
+     * Creates the row of a name as claimed, with an epoch above the given one and the floor of {@link Purge}. Returns
+     * nothing if the row exists, without waiting for its lock. Requires auto-commit mode and per-job counters.
      */
-    List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException;
+    List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request, long above)
+            throws SQLException;
 }

@@ -32,7 +32,8 @@ record H2Claims(Dialect dialect) implements Claims {
             SELECT {id}, {epoch}
               FROM FINAL TABLE (
                 INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}, {worker}, {lease})
-                VALUES (?, {claimed}, {now}, 1 + COALESCE((SELECT {epoch} FROM {jobs} WHERE {id} = %s FOR UPDATE), 0),
+                VALUES (?, {claimed}, {now},
+                        1 + GREATEST(CAST(? AS BIGINT), COALESCE((SELECT {epoch} FROM {jobs} WHERE {id} = %s FOR UPDATE), 0)),
                         ?, {later}))
             """.formatted(Purge.FLOOR);
 
@@ -58,13 +59,14 @@ record H2Claims(Dialect dialect) implements Claims {
     }
 
     @Override
-    public List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException {
+    public List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request, long above)
+            throws SQLException {
         JobId name = request.job().orElseThrow();
         String sql = dialect.withClock(jobs.sql(CREATE));
         try {
             return new NameRows(dialect, jobs).exists(connection, name)
                     ? List.of()
-                    : ClaimedJob.query(connection, sql, name.value(), request.worker(), request.leaseMicros());
+                    : ClaimedJob.query(connection, sql, name.value(), above, request.worker(), request.leaseMicros());
         } catch (SQLException e) {
             if (dialect.isDuplicateKey(e)) {
                 return List.of();

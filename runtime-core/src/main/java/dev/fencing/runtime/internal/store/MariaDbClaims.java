@@ -37,7 +37,7 @@ record MariaDbClaims(Dialect dialect) implements Claims {
 
     private static final String CREATE = """
             INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}, {worker}, {lease})
-            SELECT ?, {claimed}, {now}, LAST_INSERT_ID(1 + COALESCE(MAX(purged.{epoch}), 0)), ?, {later}
+            SELECT ?, {claimed}, {now}, LAST_INSERT_ID(1 + GREATEST(?, COALESCE(MAX(purged.{epoch}), 0))), ?, {later}
               FROM {jobs} AS purged WHERE purged.{id} = %s LOCK IN SHARE MODE
             """.formatted(Purge.FLOOR);
 
@@ -63,12 +63,14 @@ record MariaDbClaims(Dialect dialect) implements Claims {
 
     /** Reads first, because the insert would wait for a paused worker that has locked the row. */
     @Override
-    public List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException {
+    public List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request, long above)
+            throws SQLException {
+        JobId name = request.job().orElseThrow();
+        Object[] values = {dialect.bindable(name.value()), above, request.worker(), request.leaseMicros()};
         try {
-            return new NameRows(dialect, jobs).exists(connection, request.job().orElseThrow())
+            return new NameRows(dialect, jobs).exists(connection, name)
                     ? List.of()
-                    : claimOne(
-                            connection, jobs, request, CREATE, values(request).toArray());
+                    : claimOne(connection, jobs, request, CREATE, values);
         } catch (SQLException e) {
             if (dialect.isDuplicateKey(e)) {
                 return List.of();

@@ -36,6 +36,8 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
 
     static final String PAUSE = "pause";
 
+    private static final int SCAN_SECONDS = 300;
+
     /** COALESCE gives the times the type of the clock, so that they can be compared even if a column has no zone. */
     private static final String READ = """
             SELECT {status}, {id}, {epoch}, {worker}, COALESCE({run_at}, {now}), COALESCE({lease}, {now}), {now}, {lease}
@@ -125,6 +127,14 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
 
     public boolean exists(Connection connection, JobId name) throws SQLException {
         return Jdbc.exists(connection, jobs.sql("SELECT 1 FROM {jobs} WHERE {id} = ?"), name.value());
+    }
+
+    /** Reads the whole table, because no index has the epochs. */
+    public long greatestEpoch(Connection connection) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(jobs.sql("SELECT MAX({epoch}) FROM {jobs}"));
+                ResultSet greatest = Jdbc.queryWithin(statement, SCAN_SECONDS)) {
+            return greatest.next() ? greatest.getLong(1) : 0;
+        }
     }
 
     public Widths widths(Connection connection) throws SQLException {

@@ -43,7 +43,7 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
     private static final String CREATE = """
             INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}, {worker}, {lease})
             SELECT ?, {claimed}, clock_timestamp(),
-                   1 + COALESCE((SELECT {epoch} FROM {jobs} WHERE {id} = %s FOR SHARE), 0),
+                   1 + GREATEST(?, COALESCE((SELECT {epoch} FROM {jobs} WHERE {id} = %s FOR SHARE), 0)),
                    ?, clock_timestamp() + ? * INTERVAL '1 microsecond'
              WHERE NOT EXISTS (SELECT FROM {jobs} WHERE {id} = ?)
                 ON CONFLICT DO NOTHING
@@ -178,9 +178,11 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
     }
 
     @Override
-    public List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request) throws SQLException {
+    public List<ClaimedJob> create(Connection connection, JobSchema jobs, ClaimRequest request, long above)
+            throws SQLException {
         Object name = request.job().orElseThrow().value();
-        return ClaimedJob.query(connection, jobs.sql(CREATE), name, request.worker(), request.leaseMicros(), name);
+        return ClaimedJob.query(
+                connection, jobs.sql(CREATE), name, above, request.worker(), request.leaseMicros(), name);
     }
 
     /** A name is not taken over at the first attempt, because it may have {@link SideRenewals}. */
