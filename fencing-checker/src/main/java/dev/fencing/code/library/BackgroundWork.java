@@ -84,7 +84,7 @@ public final class BackgroundWork {
 
     /** The same packages as in the runtime, which refuses a job with any other parameter and no {@code ifTaken}. */
     private static final Pattern RUN_CONTEXT = Pattern.compile(
-            "(?:org\\.(?:quartz|jobrunr|springframework\\.(?:boot|context|batch))|com\\.github\\.kagkarlsson)\\..*");
+            "(?:org\\.(?:quartz|jobrunr|springframework\\.(?:boot|context\\.event|batch\\.core))|com\\.github\\.kagkarlsson)\\..*");
 
     private static final Pattern HANDLER_TYPE =
             Pattern.compile("\\w*(?:Job|Task)(?:Handler|Processor|Executor|Runner)?");

@@ -19,8 +19,8 @@ final class JobWarnings {
     /** A framework passes objects of these packages to every call. They do not say which work is to be done. */
     private static final List<String> CONTEXT_PACKAGES = List.of(
             "org.springframework.boot.",
-            "org.springframework.context.",
-            "org.springframework.batch.",
+            "org.springframework.context.event.",
+            "org.springframework.batch.core.",
             "org.quartz.",
             "org.jobrunr.",
             "com.github.kagkarlsson.");
