@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -25,6 +27,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footer = "%nExit codes: 0 clean, 1 findings, 2 bad usage or an incomplete run.%nRun 'explain cli' for the"
                 + " manual.")
 public final class Main implements Callable<Integer> {
+
+    private static final Pattern URL = Pattern.compile("(?s)(?:jdbc:|\\b\\w++://).*");
 
     static final int CLEAN = 0;
     static final int FINDINGS = 1;
@@ -136,9 +140,9 @@ public final class Main implements Callable<Integer> {
     private static String withoutUrls(String message, String[] arguments) {
         String shown = message;
         for (String argument : arguments) {
-            int url = argument.indexOf("jdbc:");
-            if (url >= 0) {
-                shown = shown.replace(argument.substring(url), "<URL>");
+            Matcher url = URL.matcher(argument);
+            if (url.find()) {
+                shown = shown.replace(url.group(), "<URL>");
             }
         }
         return shown;

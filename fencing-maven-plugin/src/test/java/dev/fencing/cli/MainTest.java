@@ -388,6 +388,13 @@ final class MainTest {
         assertThat(errors).isNotBlank().doesNotContain("hunter2");
     }
 
+    @Test
+    void soDoesTheErrorForAPathThatIsAnotherKindOfUrl() {
+        run(2, "jobs postgres://app:hunter2@db/shop --url jdbc:none:db");
+
+        assertThat(errors).contains("<URL>").doesNotContain("hunter2");
+    }
+
     private String run(int expectedExit, String arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
