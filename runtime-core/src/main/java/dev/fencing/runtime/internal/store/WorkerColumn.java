@@ -96,6 +96,8 @@ public record WorkerColumn(
     /** The SQL condition that the column has the reason for a pause. */
     static final String HAS_PAUSE = "COALESCE({worker}, '') LIKE '% (paused%) (attempt 5)'";
 
+    private static final String CUT = "...";
+
     private static final Pattern FORMAT = Pattern.compile(
             "(?<name>.*?)(?<tick>" + Tick.FORMAT + ")?(?<ticket>" + Ticket.FORMAT + ")?"
                     + "(?: #(?<method>[0-9a-f]{8}) \\[run:(?<kind>[cf]o?):(?<application>[0-9a-z]*)"
@@ -215,8 +217,16 @@ public record WorkerColumn(
                 .filter(each -> each.length() <= width)
                 .findFirst()
                 .orElse(claim + end);
-        String text = name + notes;
-        int surplus = text.codePointCount(0, text.length()) - width;
+        int room = width - notes.length();
+        if (name.codePointCount(0, name.length()) > room && room >= CUT.length()) {
+            // Without the mark, the rest of a process id would look like another one.
+            return CUT + last(name, room - CUT.length()) + notes;
+        }
+        return last(name + notes, width);
+    }
+
+    private static String last(String text, int characters) {
+        int surplus = text.codePointCount(0, text.length()) - characters;
         return surplus > 0 ? text.substring(text.offsetByCodePoints(0, surplus)) : text;
     }
 
