@@ -119,9 +119,10 @@ public record JobAdvice(CallGraph graph) {
         };
     }
 
-    /** Returns the annotation that keeps a method's lease and transaction, and skips a call as before. */
-    public String inPlaceOfRunIfFree(Member member) {
-        return annotation("<the same name>", takesData(member) ? "SKIP" : "");
+    /** Returns the step that keeps a method's lease and transaction, and skips a call as before. */
+    public String replaceRunIfFree(Member member) {
+        return "replace runIfFree with @FencedJob on the method. Keep the name, and set transactions = EACH"
+                + (takesData(member) ? " and ifTaken = SKIP." : ".");
     }
 
     private String annotation(Member member, Work work) {

@@ -192,8 +192,7 @@ public final class JobStartCheck {
         // A job that does several transactions, or is called by the method, cannot become the annotation.
         Optional<String> annotate = start.call()
                 .filter(name -> here && name.equals("runIfFree"))
-                .map(any -> "replace runIfFree with " + new JobAdvice(graph).inPlaceOfRunIfFree(member)
-                        + " on the method.");
+                .map(any -> new JobAdvice(graph).replaceRunIfFree(member));
         String fix = switch (opener) {
             case METHOD_ANNOTATION ->
                 annotate.orElse("remove @Transactional from the method"
