@@ -53,7 +53,8 @@ final class DatabaseProbe {
     static void refuseMock(@Nullable Connection connection) throws SQLException {
         if (connection == null || connection.getMetaData() == null) {
             throw new UnusableDatabaseException(
-                    "The DataSource is a mock. In a test without any, a @FencedJob is a plain call.", null);
+                    "The DataSource is a mock. Remove it from the test, so that each @FencedJob is a plain call.",
+                    null);
         }
     }
 

@@ -80,6 +80,7 @@ final class MissingRuntimeException extends NoSuchBeanDefinitionException {
         }
         if (TestRunners.isCalledByTest()) {
             steps.add("If the test skips the migrations, set fencing.test.allow-fixtures=true to get a lease table.");
+            steps.add("If its DataSource is a mock, only remove that. Each @FencedJob is then a plain call.");
         }
         return steps;
     }

@@ -124,7 +124,7 @@ public final class FencedJobPostProcessor
             if (JobProxy.hasJobAdvice(bean)) {
                 JobProxy.restoreEntry(bean);
                 declared.addAll(JobProxy.interceptor(bean).orElseThrow().jobs());
-            } else if (!plainCalls.apply()) {
+            } else if (!plainCalls.areInEffect()) {
                 throw new IllegalStateException(
                         "The @FencedJob methods of the bean " + name + " would run unfenced, because"
                                 + " it was registered as a finished object, or created early for a post-processor."
@@ -135,7 +135,7 @@ public final class FencedJobPostProcessor
         if (quartz != null) {
             quartz.start(context);
         }
-        if (!declared.isEmpty() && plainCalls.apply()) {
+        if (!declared.isEmpty() && plainCalls.areInEffect()) {
             return;
         }
         if (!declared.isEmpty()
@@ -227,7 +227,7 @@ public final class FencedJobPostProcessor
         JobMethod job = namingMethodOnFailure(method, settings);
         for (String referenced : job.name().beans()) {
             // A plain call does not evaluate the name.
-            if (!beans.containsBean(referenced) && !plainCalls.mayApply()) {
+            if (!beans.containsBean(referenced) && !plainCalls.isTestWithoutPool()) {
                 throw invalid(method, "Its name refers to the bean " + referenced + ", which does not exist.");
             }
         }

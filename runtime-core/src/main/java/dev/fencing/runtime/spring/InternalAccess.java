@@ -14,6 +14,6 @@ public final class InternalAccess {
 
     /** Whether a test runner on this thread is starting a context that has no pool, so that jobs are plain calls. */
     public static boolean isTestWithoutDataSource(ListableBeanFactory beans) {
-        return new PlainCalls(beans).mayApply();
+        return new PlainCalls(beans).isTestWithoutPool();
     }
 }

@@ -50,7 +50,7 @@ final class JobInterceptor implements MethodInterceptor {
         if (declared == null) {
             return invocation.proceed();
         }
-        if (plainCalls.apply()) {
+        if (plainCalls.areInEffect()) {
             return plainCalls.proceed(invocation);
         }
         JobMethod job = declared.method();

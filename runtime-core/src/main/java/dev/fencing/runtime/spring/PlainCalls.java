@@ -20,32 +20,33 @@ final class PlainCalls {
     private final AtomicBoolean isLogged = new AtomicBoolean();
 
     /** Once false, it stays so, even while a closing context forgets its beans. */
-    private volatile boolean mayApply;
+    private volatile boolean isTestWithoutPool;
 
     /** Call it on the thread that starts the context. A timer or an {@code @Async} call has no runner on its stack. */
     PlainCalls(ListableBeanFactory beans) {
         this.beans = beans;
-        this.mayApply = TestRunners.isCalledByTest();
+        this.isTestWithoutPool = TestRunners.isCalledByTest();
     }
 
     /** Counts lazy pools and those of parent contexts too. */
-    static boolean hasDataSource(ListableBeanFactory beans) {
+    private static boolean hasDataSource(ListableBeanFactory beans) {
         return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length > 0;
     }
 
-    /** Whether the context is a test without a pool. Unlike {@link #apply}, this does not create the runtime. */
-    boolean mayApply() {
-        if (mayApply && hasDataSource(beans)) {
-            mayApply = false;
+    /** Whether the context is a test without a pool. Unlike {@link #areInEffect}, this does not create the runtime. */
+    boolean isTestWithoutPool() {
+        if (isTestWithoutPool && hasDataSource(beans)) {
+            isTestWithoutPool = false;
         }
-        return mayApply;
+        return isTestWithoutPool;
     }
 
-    boolean apply() {
-        if (mayApply() && beans.getBeanProvider(FencedJobs.class).stream().anyMatch(PlainCalls::hasOwnPool)) {
-            mayApply = false;
+    boolean areInEffect() {
+        if (isTestWithoutPool()
+                && beans.getBeanProvider(FencedJobs.class).stream().anyMatch(PlainCalls::hasOwnPool)) {
+            isTestWithoutPool = false;
         }
-        return mayApply;
+        return isTestWithoutPool;
     }
 
     @Nullable
