@@ -141,7 +141,7 @@ class TicketTest {
 
         assertThat(WorkerColumn.parse(column.text(WorkerColumn.USUAL_WIDTH))).isEqualTo(column);
         assertThat(WorkerColumn.parse(column.text(95))).isEqualTo(column.withTick(Optional.empty()));
-        assertThat(column.text(22)).startsWith("...").hasSize(22);
+        assertThat(WorkerColumn.parse("pid-23923@orders").text(12)).isEqualTo("...23@orders");
         assertThat(WorkerColumn.parse(column.text(50)).ticket()).isEqualTo(column.ticket());
     }
 
