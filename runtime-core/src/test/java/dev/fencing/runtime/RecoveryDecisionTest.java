@@ -123,7 +123,7 @@ class RecoveryDecisionTest {
         assertThat(WorkerColumn.parse(text))
                 .isEqualTo(WorkerColumn.of("pid-7@web-1", Optional.of(run), WorkerColumn.Mark.REPORTED, 2));
         assertThat(WorkerColumn.parse(text).text(100)).isEqualTo(text);
-        assertThat(WorkerColumn.parse(text).text(text.length() - 6)).isEqualTo(text.substring(6));
+        assertThat(WorkerColumn.parse(text).text(text.length() - 6)).isEqualTo("..." + text.substring(9));
         assertThat(WorkerColumn.parse(text).text(40)).isEqualTo("pid-7@web-1 (reported) (attempt 2)");
         assertThat(WorkerColumn.parse("pid-7@web-1 #5e1f09c2 (attempt 4)"))
                 .isEqualTo(WorkerColumn.of("pid-7@web-1 #5e1f09c2", Optional.empty(), WorkerColumn.Mark.NONE, 4));
