@@ -27,12 +27,25 @@ import java.util.function.Predicate;
  * @param stored where the values that an update stores are bound
  * @param compared where the expected old values of a compare-and-set are bound
  * @param keys where the values are bound that select the rows of an update
+ * @param keyColumns the columns by which an update selects its rows
+ * @param selected the columns that a query returns; empty unless it is known to return nothing else
  */
 public record RowAccess(
-        TableName table, boolean locks, Set<String> columns, List<Span> stored, List<Span> compared, List<Span> keys) {
+        TableName table,
+        boolean locks,
+        Set<String> columns,
+        List<Span> stored,
+        List<Span> compared,
+        List<Span> keys,
+        Set<String> keyColumns,
+        Set<String> selected) {
 
     public static RowAccess read(TableName table, boolean locks) {
-        return new RowAccess(table, locks, Set.of(), List.of(), List.of(), List.of());
+        return read(table, locks, Set.of());
+    }
+
+    private static RowAccess read(TableName table, boolean locks, Set<String> selected) {
+        return new RowAccess(table, locks, Set.of(), List.of(), List.of(), List.of(), Set.of(), selected);
     }
 
     /** Returns the accesses of a statement. {@code tables} gives the fenced table for a name in it. */
@@ -45,7 +58,9 @@ public record RowAccess(
                         .ifPresent(table -> accesses.add(update(table.name(), update, use, Placeholders.in(sql))));
             }
             for (TableName read : TableReads.in(sql)) {
-                tables.apply(read).ifPresent(table -> accesses.add(read(table.name(), TableReads.locksRows(sql))));
+                tables.apply(read)
+                        .ifPresent(table -> accesses.add(
+                                read(table.name(), TableReads.locksRows(sql), TableReads.bareColumns(sql))));
             }
         }
         return accesses;
@@ -71,7 +86,7 @@ public record RowAccess(
         // Values that are bound together, as one array, cannot be told from the key.
         stored.removeAll(keys);
         stored.removeAll(others);
-        return new RowAccess(table, true, update.columns(), stored, compared, keys);
+        return new RowAccess(table, true, update.columns(), stored, compared, keys, update.keyColumns(), Set.of());
     }
 
     /** Whether it stores a tainted value without also comparing one, as a compare-and-set does. */

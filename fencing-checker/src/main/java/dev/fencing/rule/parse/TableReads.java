@@ -7,8 +7,10 @@ import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TableSource;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the tables that a query reads. */
 public final class TableReads {
@@ -27,6 +29,25 @@ public final class TableReads {
                 .flatMap(select -> select.from().sources().stream())
                 .flatMap(source -> writtenName(source).flatMap(TableName::parse).stream())
                 .toList();
+    }
+
+    /** Returns the columns of a plain SELECT in lower case; none if it returns anything but bare columns. */
+    public static Set<String> bareColumns(ParsedSql sql) {
+        List<Select> selects = Select.allIn(sql.tokens());
+        if (selects.size() != 1 || selects.get(0).hasStar()) {
+            return Set.of();
+        }
+        Set<String> columns = new HashSet<>();
+        for (Tokens value : selects.get(0).values()) {
+            TokenCursor code = TokenCursor.of(value);
+            int last = code.size() - 1;
+            boolean isQualified = last == 2 && code.is(1, ".");
+            if ((last != 0 && !isQualified) || !code.isName(last)) {
+                return Set.of();
+            }
+            columns.add(code.lowerCase(last));
+        }
+        return columns;
     }
 
     /** Whether any part of a query locks rows: by a locking clause, by a table hint, or by an UPDATE inside WITH. */

@@ -12,6 +12,7 @@ import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -38,8 +39,8 @@ public record UpdateParameters(TableName table, Set<String> columns, List<Parame
         OTHER
     }
 
-    /** A bind parameter. The name of {@code ?} is empty. */
-    public record Parameter(String name, Role role) {}
+    /** A bind parameter. The name of {@code ?} is empty. {@code column} is the one that it must equal, if any. */
+    public record Parameter(String name, Role role, Optional<String> column) {}
 
     public UpdateParameters {
         columns = Set.copyOf(columns);
@@ -61,6 +62,14 @@ public record UpdateParameters(TableName table, Set<String> columns, List<Parame
         return updates;
     }
 
+    /** Returns the columns by which it selects its rows, and that it does not set. */
+    public Set<String> keyColumns() {
+        return parameters.stream()
+                .filter(each -> each.role() == Role.KEY)
+                .flatMap(each -> each.column().stream())
+                .collect(Collectors.toSet());
+    }
+
     private static List<Parameter> parameters(TokenCursor code, Write.ToTable write, Set<String> assigned) {
         BitSet stored = newValueOffsets(write);
         List<Parameter> parameters = new ArrayList<>();
@@ -70,12 +79,14 @@ public record UpdateParameters(TableName table, Set<String> columns, List<Parame
                 // Match "column = ?" directly. BooleanExpression would not find it inside CASE or a subquery, or next
                 // to text that is computed at run time.
                 Role role = Role.OTHER;
+                Optional<String> column = Optional.empty();
                 if (stored.get(token.start())) {
                     role = Role.STORED;
                 } else if (code.is(i - 1, "=") && code.isName(i - 2)) {
                     role = assigned.contains(code.lowerCase(i - 2)) ? Role.COMPARED : Role.KEY;
+                    column = Optional.of(code.lowerCase(i - 2));
                 }
-                parameters.add(new Parameter(token.value(), role));
+                parameters.add(new Parameter(token.value(), role, column));
             }
         }
         return parameters;

@@ -10,6 +10,7 @@ import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.queries.AnnotationSql;
+import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
@@ -19,6 +20,8 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.JavaPlace.Permission;
@@ -47,6 +50,7 @@ public final class UnlockedReadCheck {
     private final EntityQueries queries;
     private final EntityLoads entities;
     private final MethodSummaries summaries;
+    private final UpdateKeys keys;
     private final Fixpoint<Callee, RowAccess> ofCallees = new Fixpoint<>(this::accessesIn);
     private final Fixpoint<TaintedCall, Boolean> storing = new Fixpoint<>(call -> Set.of(storesArgument(call)));
     private final Fixpoint<Callee, Boolean> updating = new Fixpoint<>(this::mayStoreIn);
@@ -56,12 +60,13 @@ public final class UnlockedReadCheck {
         this.queries = queries;
         this.entities = new EntityLoads(orm);
         this.summaries = summaries;
+        this.keys = new UpdateKeys(orm.graph().module(), declarations, summaries);
     }
 
     public List<Problem> check(MethodState body) {
         boolean writes = body.place().permission() instanceof Permission.FencedWrite
                 || body.calls().values().stream().anyMatch(summaries::sharesClaim);
-        // A trial looks only at errors, and this warning is expensive to find.
+        // No assumption changes this finding, and it is expensive to find.
         if (!writes || body.code().isEmpty() || Assumptions.of(body.module()).isTrial() || !mayStore(body)) {
             return List.of();
         }
@@ -80,16 +85,27 @@ public final class UnlockedReadCheck {
                 if (access.locks()) {
                     locked.add(access.table());
                 } else if (!locked.contains(access.table())
-                        && seen.add(access.table())
-                        && written.containsKey(access.table())) {
+                        && written.containsKey(access.table())
+                        && !readsOnlyKeys(body, access)
+                        && seen.add(access.table())) {
                     Set<Span> values =
                             valuesRead(body, call, access.table(), written.getOrDefault(access.table(), Set.of()));
-                    Taint taint = new Taint(body.code().get(0), Set.of(), values);
-                    stores(body, taint, access.table()).forEach(write -> problems.add(problem(write, access.table())));
+                    stores(body, Set.of(), values, access.table())
+                            .forEach(write -> problems.add(problem(write, access.table())));
                 }
             }
         }
         return problems;
+    }
+
+    /** As in {@code SELECT id FROM hotel}. An update that selects its row by these columns compares them again. */
+    private boolean readsOnlyKeys(MethodState body, RowAccess read) {
+        return !read.selected().isEmpty()
+                && body.callsInOrder().stream()
+                        .flatMap(call -> accesses(body, call).stream())
+                        .filter(each -> each.table().equals(read.table())
+                                && !each.stored().isEmpty())
+                        .allMatch(update -> update.keyColumns().containsAll(read.selected()));
     }
 
     /**
@@ -181,13 +197,29 @@ public final class UnlockedReadCheck {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** Returns the calls that store a tainted value in the table. */
-    private List<Span> stores(MethodState body, Taint taint, TableName table) {
+    /** Returns the calls that store in the table a value which is computed from some variables or reads. */
+    private List<Span> stores(MethodState body, Set<String> variables, Set<Span> reads, TableName table) {
+        Statement code = body.code().get(0);
+        Taint taint = new Taint(code, variables, reads);
         return body.callsInOrder().stream()
-                .filter(call -> storesInCallee(body, call, taint, table)
-                        || direct(body, call).stream().anyMatch(access -> access.overwrites(table, taint::reaches)))
+                .filter(call -> stores(body, call, taint, table))
+                .filter(call -> stores(body, call, new Taint(code, variables, reads, usesOfKeys(body, call)), table))
                 .map(Expression::span)
                 .toList();
+    }
+
+    /** A row's key cannot be outdated, so nothing is lost in {@code store(row.id(), roomsOf(row.id()))}. */
+    private Set<Span> usesOfKeys(MethodState body, Expression write) {
+        Set<String> texts = keys.ofCall(body, write).orElse(Set.of());
+        return Trees.find(body.code().get(0), Expression.class)
+                .filter(each -> texts.contains(SourceText.compact(body.file(), each.span())))
+                .map(Expression::span)
+                .collect(Collectors.toSet());
+    }
+
+    private boolean stores(MethodState body, Expression call, Taint taint, TableName table) {
+        return storesInCallee(body, call, taint, table)
+                || direct(body, call).stream().anyMatch(access -> access.overwrites(table, taint::reaches));
     }
 
     private boolean storesInCallee(MethodState body, Expression expression, Taint taint, TableName table) {
@@ -213,8 +245,8 @@ public final class UnlockedReadCheck {
     private boolean storesArgument(TaintedCall call) {
         return summaries.bodies(call.callee()).stream().anyMatch(body -> {
             Stream<String> names = call.arguments().stream().map(MethodSummaries.parameterNames(body)::get);
-            Taint taint = new Taint(body.code().get(0), names.collect(Collectors.toSet()), Set.of());
-            return !stores(body, taint, call.table()).isEmpty();
+            return !stores(body, names.collect(Collectors.toSet()), Set.of(), call.table())
+                    .isEmpty();
         });
     }
 

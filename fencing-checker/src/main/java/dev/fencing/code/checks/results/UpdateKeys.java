@@ -19,6 +19,7 @@ import dev.fencing.table.Declarations;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,30 +56,32 @@ final class UpdateKeys {
     }
 
     private List<Set<String>> ofUpdates(MethodState body) {
-        List<Set<String>> found = new ArrayList<>();
-        for (Expression each : body.callsInOrder()) {
-            List<Span> keys = new ArrayList<>();
-            body.executedBy(each).forEach(executed -> of(executed.use()).forEach(keys::add));
-            boolean updates = body.executedBy(each).stream().anyMatch(executed -> stores(executed.use()));
-            if (each instanceof Expression.Call call) {
-                Set<Integer> ofCallee = body.site(call)
-                        .flatMap(CallSite::callee)
-                        .map(positions::get)
-                        .orElse(Set.of());
-                updates |= ofCallee.contains(UPDATES);
-                ofCallee.stream()
-                        .filter(position -> position != UPDATES
-                                && position < call.arguments().size())
-                        .forEach(position ->
-                                keys.add(call.arguments().get(position).span()));
-            }
-            if (updates || !keys.isEmpty()) {
-                found.add(keys.stream()
-                        .map(key -> SourceText.compact(body.file(), key))
-                        .collect(Collectors.toSet()));
-            }
+        return body.callsInOrder().stream()
+                .flatMap(call -> ofCall(body, call).stream())
+                .toList();
+    }
+
+    /** Returns the source texts of those that select the rows of one call; empty if that call updates nothing. */
+    Optional<Set<String>> ofCall(MethodState body, Expression code) {
+        List<Span> keys = new ArrayList<>();
+        body.executedBy(code).forEach(executed -> of(executed.use()).forEach(keys::add));
+        boolean updates = body.executedBy(code).stream().anyMatch(executed -> stores(executed.use()));
+        if (code instanceof Expression.Call call) {
+            Set<Integer> ofCallee = body.site(call)
+                    .flatMap(CallSite::callee)
+                    .map(positions::get)
+                    .orElse(Set.of());
+            updates |= ofCallee.contains(UPDATES);
+            ofCallee.stream()
+                    .filter(position ->
+                            position != UPDATES && position < call.arguments().size())
+                    .forEach(position -> keys.add(call.arguments().get(position).span()));
         }
-        return found;
+        if (!updates && keys.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                keys.stream().map(key -> SourceText.compact(body.file(), key)).collect(Collectors.toSet()));
     }
 
     private boolean stores(SqlUse use) {
