@@ -182,8 +182,7 @@ public final class JavaChecker {
         LeaseKeys.of(orm.graph()).use(orm, paths, methodWrites);
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
-        JobStartCheck jobStarts =
-                new JobStartCheck(orm, paths, methodWrites, proofs.model().spring());
+        JobStartCheck jobStarts = new JobStartCheck(orm, paths, methodWrites, proofs.model());
         WorkerFacts facts = new WorkerFacts(declaredSql, declarations, summaries, proofs.model());
         ClaimEntityCheck claimEntities =
                 new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, proofs.heldRows(), facts);

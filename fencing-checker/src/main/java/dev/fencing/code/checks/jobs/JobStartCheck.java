@@ -8,7 +8,7 @@ import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.commit.spring.SpringModel;
+import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobStarts;
@@ -58,17 +58,17 @@ public final class JobStartCheck {
     private final boolean hasWriters;
     private final boolean isNeeded;
 
-    public JobStartCheck(OrmAnalysis orm, Paths paths, MethodWrites writes, SpringModel spring) {
+    public JobStartCheck(OrmAnalysis orm, Paths paths, MethodWrites writes, TransactionModel transactions) {
         this.orm = orm;
         this.paths = paths;
         this.graph = orm.graph();
         this.jobs = new FencedJobMethods(graph);
         this.starts = new JobStarts(graph);
         this.proxies = new BypassedProxyCheck(orm, paths, starts);
-        this.lostUpdates = new LostUpdateCheck(orm, paths, writes);
+        this.lostUpdates = new LostUpdateCheck(orm, paths, writes, transactions);
         this.lostWork = new LostWorkCheck(graph);
         this.merged = new MergedTransactionsCheck(graph);
-        this.afterCommit = new AfterCommitCheck(graph, starts, spring);
+        this.afterCommit = new AfterCommitCheck(graph, starts, transactions.spring());
         this.hasWriters =
                 graph.module().files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
         // A module can start another module's job without naming the runtime.

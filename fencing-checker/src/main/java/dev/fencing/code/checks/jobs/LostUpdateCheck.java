@@ -8,6 +8,7 @@ import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.checks.former.FormerPlaces;
+import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.EntityChanges.Site;
@@ -21,19 +22,15 @@ import dev.fencing.code.execution.JobThreadCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.TransactionalAnnotation;
 import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.library.Operation;
 import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.mapping.Entities.Entity;
 import dev.fencing.code.mapping.FencedEntities;
 import dev.fencing.code.mapping.VersionedEntities;
-import dev.fencing.code.models.orm.PersistenceContextCalls;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
@@ -65,14 +62,16 @@ final class LostUpdateCheck {
     private final Paths paths;
     private final MethodWrites writes;
     private final WritingCode effects;
+    private final DetachedEntities detached;
     private final EntityChanges throughWriters;
     private final Map<FencedTable, List<Member>> requests = new HashMap<>();
     private @Nullable Set<Member> aboveWriters;
 
-    LostUpdateCheck(OrmAnalysis orm, Paths paths, MethodWrites writes) {
+    LostUpdateCheck(OrmAnalysis orm, Paths paths, MethodWrites writes, TransactionModel transactions) {
         this.paths = paths;
         this.writes = writes;
         this.effects = new WritingCode(orm, writes);
+        this.detached = new DetachedEntities(orm, effects, transactions);
         this.orm = orm;
         this.graph = orm.graph();
         this.throughWriters = orm.changes().throughWriters();
@@ -215,56 +214,10 @@ final class LostUpdateCheck {
                 .anyMatch(each -> each.span().end() < site.at().span().start()
                         && orm.entities().of(body.type(each).name()).contains(entity));
         return !reloaded
-                && !isDetached(body, site.at(), entity)
-                && jobsAt(member, site).anyMatch(job -> Stream.of(job, member).noneMatch(this::isSerializable));
-    }
-
-    /** Whether a change, or each change in the method that it calls, follows a clear of the persistence context. */
-    private boolean isDetached(TypedBody body, Expression change, Entity entity) {
-        if (mayMerge(body, entity)) {
-            // A merge writes the change after all.
-            return false;
-        }
-        List<Member> helpers = change instanceof Expression.Call call ? body.targetsWithBody(call) : List.of();
-        return followsClear(body, change)
-                || (!helpers.isEmpty() && helpers.stream().allMatch(each -> changesOnlyDetached(each, entity)));
-    }
-
-    private boolean changesOnlyDetached(Member helper, Entity entity) {
-        TypedBody body = graph.body(helper);
-        return !mayMerge(body, entity)
-                && orm.changes().in(helper).stream().allMatch(each -> followsClear(body, each.at()));
-    }
-
-    private boolean mayMerge(TypedBody body, Entity entity) {
-        return Links.of(graph).below(List.of(body.member())).stream()
-                .map(graph::body)
-                .anyMatch(in -> in.syntax().calls().stream()
-                        .filter(call -> in.operations(call).stream().anyMatch(Operation::isSink))
-                        .flatMap(call -> call.arguments().stream())
-                        .anyMatch(each -> graph.mayBe(in.type(each).content().name(), entity.className())));
-    }
-
-    /** Whether the persistence context is always cleared between the load of an entity and its change. */
-    private static boolean followsClear(TypedBody body, Expression change) {
-        BodySyntax syntax = body.syntax();
-        Expression object = body.receiver(Trees.changedBy(change).orElse(change));
-        if (syntax.isReassigned(object) || syntax.variable(object).isEmpty()) {
-            // It may have been loaded after the clear.
-            return false;
-        }
-        int loaded = syntax.variable(object).orElseThrow().span().end();
-        return syntax.nodes(Statement.Block.class)
-                .filter(block -> block.span().contains(change.span()))
-                .flatMap(block -> block.statements().stream())
-                .flatMap(each -> each instanceof Statement.If test
-                        ? Trees.find(test.condition(), Expression.Call.class)
-                        : each instanceof Statement.Run || each instanceof Statement.Local
-                                ? Trees.find(each, Expression.Call.class)
-                                : Stream.empty())
-                .anyMatch(call -> loaded <= call.span().start()
-                        && call.span().end() < change.span().start()
-                        && PersistenceContextCalls.isEmptiedBy(body, call));
+                && !detached.isDetachedBefore(body, site.at(), entity)
+                && jobsAt(member, site)
+                        .filter(job -> Stream.of(job, member).noneMatch(this::isSerializable))
+                        .anyMatch(job -> !detached.isNeverFlushed(member, job));
     }
 
     /** Returns the nearest methods that run some code under the claim of a claim table. */

@@ -1,0 +1,97 @@
+package dev.fencing.code.checks.jobs;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.execution.FencedJobMethods;
+import dev.fencing.code.execution.Handlers;
+import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.mapping.Entities.Entity;
+import dev.fencing.code.models.orm.PersistenceContextCalls;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the changes that Hibernate never writes, because the entity is detached and nothing merges it. */
+record DetachedEntities(OrmAnalysis orm, WritingCode effects, TransactionModel transactions) {
+
+    /**
+     * Whether a job changes entities in a member outside any transaction, and saves none. A repository has then closed
+     * their session. That of a request stays open, so the job must have no caller.
+     */
+    boolean isNeverFlushed(Member member, Member job) {
+        CallGraph graph = orm.graph();
+        return new FencedJobMethods(graph).keepsTransactions(job)
+                && Links.of(graph).to(job).isEmpty()
+                && !Handlers.of(graph).contains(job)
+                && !transactions.mayBegin(member)
+                && !transactions.mayBeInTransaction(member)
+                // Saving another entity may cascade to this one.
+                && effects.below(List.of(job)).stream()
+                        .allMatch(each -> each.saves().isEmpty());
+    }
+
+    /** Whether a change, or each change in the method that it calls, follows a call that detaches the entity. */
+    boolean isDetachedBefore(TypedBody body, Expression change, Entity entity) {
+        if (mayMerge(body, entity)) {
+            // A merge writes the change after all.
+            return false;
+        }
+        List<Member> helpers = change instanceof Expression.Call call ? body.targetsWithBody(call) : List.of();
+        return followsDetach(body, change)
+                || (!helpers.isEmpty() && helpers.stream().allMatch(each -> changesOnlyDetached(each, entity)));
+    }
+
+    private boolean changesOnlyDetached(Member helper, Entity entity) {
+        TypedBody body = orm.graph().body(helper);
+        return !mayMerge(body, entity)
+                && orm.changes().in(helper).stream().allMatch(each -> followsDetach(body, each.at()));
+    }
+
+    private boolean mayMerge(TypedBody body, Entity entity) {
+        return Links.of(orm.graph()).below(List.of(body.member())).stream()
+                .map(orm.graph()::body)
+                .anyMatch(in -> in.syntax().calls().stream()
+                        .filter(call -> in.operations(call).stream().anyMatch(Operation::isSink))
+                        .flatMap(call -> call.arguments().stream())
+                        .anyMatch(each ->
+                                orm.graph().mayBe(in.type(each).content().name(), entity.className())));
+    }
+
+    /** Whether an entity is always detached between its load and its change. */
+    private static boolean followsDetach(TypedBody body, Expression change) {
+        BodySyntax syntax = body.syntax();
+        Expression object = body.receiver(Trees.changedBy(change).orElse(change));
+        if (syntax.isReassigned(object) || syntax.variable(object).isEmpty()) {
+            // It may have been loaded after that call.
+            return false;
+        }
+        int loaded = syntax.variable(object).orElseThrow().span().end();
+        return syntax.nodes(Statement.Block.class)
+                .filter(block -> block.span().contains(change.span()))
+                .flatMap(block -> block.statements().stream())
+                .flatMap(each -> each instanceof Statement.If test
+                        ? Trees.find(test.condition(), Expression.Call.class)
+                        : each instanceof Statement.Run || each instanceof Statement.Local
+                                ? Trees.find(each, Expression.Call.class)
+                                : Stream.empty())
+                .anyMatch(call -> loaded <= call.span().start()
+                        && call.span().end() < change.span().start()
+                        && detaches(body, call, object));
+    }
+
+    private static boolean detaches(TypedBody body, Expression.Call call, Expression object) {
+        BodySyntax syntax = body.syntax();
+        return PersistenceContextCalls.isEmptiedBy(body, call)
+                || (ManagedEntities.isSession(body.owner(call))
+                        && ManagedEntities.detaches(call.name())
+                        && call.arguments().stream().map(syntax::variable).anyMatch(syntax.variable(object)::equals));
+    }
+}
