@@ -52,7 +52,11 @@ public final class BuildRun {
     private boolean hasTables;
     private boolean hasInput;
 
-    private BuildRun() {}
+    private final boolean acceptsAll;
+
+    private BuildRun(boolean acceptsAll) {
+        this.acceptsAll = acceptsAll;
+    }
 
     /**
      * Reads the modules and checks those whose role says so.
@@ -61,7 +65,7 @@ public final class BuildRun {
      * @throws ConfigurationException if an error concerns the whole build, such as an invalid declaration
      */
     public static BuildRun of(List<ModuleConfig> modules, Consumer<String> progress) {
-        BuildRun run = new BuildRun();
+        BuildRun run = new BuildRun(false);
         Map<Path, Baseline> baselines = run.baselines(modules);
         run.check(
                 modules,
@@ -93,12 +97,12 @@ public final class BuildRun {
     }
 
     /**
-     * Returns the reports of all judged modules without any baseline.
+     * Returns the reports of all judged modules without any baseline, for a run that writes one.
      *
      * @throws ConfigurationException if a selected one cannot be checked
      */
     public static List<CheckedModule> withoutBaseline(List<ModuleConfig> modules, Consumer<String> progress) {
-        BuildRun run = new BuildRun();
+        BuildRun run = new BuildRun(true);
         run.check(modules, progress, unused -> {});
         for (ConfigurationException wrong : run.failures.values()) {
             throw wrong;
@@ -222,7 +226,7 @@ public final class BuildRun {
     private void readAndCheck(List<ModuleConfig> modules, Progress progress, Consumer<Explanations> verdict) {
         Explanations explanations = new Explanations();
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
-        try (Build build = new Build(modules)) {
+        try (Build build = new Build(modules, acceptsAll)) {
             failures.putAll(build.failures());
             hasInput = build.modules().stream()
                     .anyMatch(each -> !each.inputs().analysed().isEmpty());

@@ -65,6 +65,7 @@ public final class ProgramCheck {
     private final Progress progress;
     private final SharedWork work;
     private final boolean isTrial;
+    private final boolean acceptsAll;
     private Optional<Protocols> last = Optional.empty();
     private final Map<LoadedModule, Schema> schemas = new HashMap<>();
 
@@ -88,6 +89,7 @@ public final class ProgramCheck {
         this.progress = progress;
         this.work = work;
         this.isTrial = false;
+        this.acceptsAll = build.acceptsAll();
     }
 
     private ProgramCheck(ProgramCheck first, JavaSources sources) {
@@ -99,6 +101,7 @@ public final class ProgramCheck {
         this.progress = first.progress;
         this.work = first.work;
         this.isTrial = true;
+        this.acceptsAll = first.acceptsAll;
         this.schemas.putAll(first.schemas);
     }
 
@@ -285,7 +288,8 @@ public final class ProgramCheck {
                 .flatMap(each -> each.sites().stream())
                 .toList();
         JavaSources.Checked counters = incomparableEpochs(sites);
-        CheckResult refused = new RefusedCode(program, group, statements().toList()).in(sites, declarations, sources);
+        CheckResult refused =
+                new RefusedCode(program, group, statements().toList(), acceptsAll).in(sites, declarations, sources);
         // This moves some writes, so it comes after the guards have judged the code around them.
         CheckResult listed = sources.withUnleasedJobs(java.result());
         stages.apply(listed.and(counters.result()).and(refused)).forEach((module, result) -> {

@@ -34,8 +34,9 @@ import java.util.stream.Stream;
  * depends on the stored epochs is left out.
  *
  * @param group the modules that use the database; any of them may install the guards
+ * @param acceptsAll whether this run writes a baseline, which must also accept what its own entries bring to light
  */
-record RefusedCode(Program program, List<LoadedModule> group, List<MapperStatement> statements) {
+record RefusedCode(Program program, List<LoadedModule> group, List<MapperStatement> statements, boolean acceptsAll) {
 
     private static final int LISTED = 10;
     private static final Set<String> UNCERTAIN =
@@ -54,7 +55,7 @@ record RefusedCode(Program program, List<LoadedModule> group, List<MapperStateme
 
     private record Refused(UnmarkedWriters.Writer writer, String kind, Need need) {}
 
-    /** Returns one warning for each table. A write that is an error already is not among them. */
+    /** Returns one finding for each table. A write that is an error already is not among them. */
     CheckResult in(List<WriteSite> sites, Declarations declarations, JavaSources sources) {
         List<GuardState> states = sites.isEmpty() ? List.of() : guards(group);
         if (states.isEmpty()) {
@@ -68,7 +69,8 @@ record RefusedCode(Program program, List<LoadedModule> group, List<MapperStateme
         Map<String, List<WriteSite>> byTable = sites.stream()
                 .filter(site ->
                         !site.passesGuards() && !UNCERTAIN.contains(site.note()) && !migrations.contains(site.path()))
-                .filter(site -> site.status() != WriteSite.Status.VIOLATING || baselined.contains(site.table()))
+                .filter(site ->
+                        site.status() != WriteSite.Status.VIOLATING || acceptsAll || baselined.contains(site.table()))
                 .collect(Collectors.groupingBy(WriteSite::table));
         UnmarkedWriters sessions = sources.sessions(sites);
         List<Finding> findings = new ArrayList<>();
@@ -156,7 +158,7 @@ record RefusedCode(Program program, List<LoadedModule> group, List<MapperStateme
                         + Counted.list(writes, LISTED) + ".",
                 Optional.of(String.join("\n", remedy)),
                 List.of(),
-                // A baseline that accepts the warning does not accept a further write.
+                // A baseline that accepts the finding does not accept a further write.
                 Optional.of(StatementDigest.of(
                         sorted.stream().map(RefusedCode::storedName).distinct())));
     }

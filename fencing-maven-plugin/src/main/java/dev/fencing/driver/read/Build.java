@@ -19,11 +19,18 @@ public final class Build implements AutoCloseable {
     private final List<LoadedModule> modules = new ArrayList<>();
     private final Map<String, ConfigurationException> failures = new LinkedHashMap<>();
     private final List<Program> programs;
+    private final boolean acceptsAll;
     private final Map<Program, Declarations> declarations = new HashMap<>();
     private final Map<String, DeclaredNames> names = new HashMap<>();
 
     /** Reads the modules. One with a wrong option is not checked, but still counts for the others. */
     public Build(List<ModuleConfig> configs) {
+        this(configs, false);
+    }
+
+    /** {@code acceptsAll} is whether a baseline will accept all findings of this run. */
+    public Build(List<ModuleConfig> configs, boolean acceptsAll) {
+        this.acceptsAll = acceptsAll;
         KotlinCompilation kotlin = new KotlinCompilation(configs.stream()
                 .flatMap(each -> each.config().project().classes().stream())
                 .distinct()
@@ -70,6 +77,10 @@ public final class Build implements AutoCloseable {
     /** Returns the errors of the modules that should have been checked, by name. */
     public Map<String, ConfigurationException> failures() {
         return failures;
+    }
+
+    public boolean acceptsAll() {
+        return acceptsAll;
     }
 
     public List<Program> programs() {

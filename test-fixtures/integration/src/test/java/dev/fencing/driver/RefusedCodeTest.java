@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A write of Java code is named in a warning exactly if the guards refuse it, and the printed fixes let it pass. */
+/** A write of Java code is named in a finding exactly if the guards refuse it, and the printed fixes let it pass. */
 @Tag("slow")
 final class RefusedCodeTest {
 
@@ -70,7 +70,7 @@ final class RefusedCodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "h2"})
-    void theWarningsNameTheWritesThatTheDatabaseRefuses(String dialect) throws Exception {
+    void theFindingsNameTheWritesThatTheDatabaseRefuses(String dialect) throws Exception {
         ACCEPTED.forEach((how, annotation) -> WRITES.forEach(sql -> methods.put(
                 how + WRITES.indexOf(sql),
                 annotation + " METHOD { NON_JOB c.createStatement().executeUpdate(\"" + sql + "\"); }")));
@@ -94,7 +94,7 @@ final class RefusedCodeTest {
                 List.of(new BuildModule(config, () -> new Dependencies(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
-        List<Finding> warnings = warnings(config);
+        List<Finding> refusals = refusals(config);
 
         try (DatabaseServer server = dialect.equals("h2") ? H2Server.start() : PostgreSqlServer.start()) {
             DataSource database = new DriverManagerDataSource(server.url());
@@ -104,25 +104,25 @@ final class RefusedCodeTest {
                     .load()
                     .migrate();
 
-            assertThat(named(warnings)).hasSize(dialect.equals("h2") ? 14 : 17).isEqualTo(refused(database));
-            assertThat(warnings).map(Finding::table).doesNotHaveDuplicates();
-            assertThat(warnings)
+            assertThat(named(refusals)).hasSize(dialect.equals("h2") ? 14 : 17).isEqualTo(refused(database));
+            assertThat(refusals).map(Finding::table).doesNotHaveDuplicates();
+            assertThat(refusals)
                     .allMatch(each -> migration.steps().stream().anyMatch(step -> step.startsWith(each.message())));
 
             String remedy =
-                    warnings.stream().map(each -> each.remedy().orElseThrow()).collect(Collectors.joining("\n"));
+                    refusals.stream().map(each -> each.remedy().orElseThrow()).collect(Collectors.joining("\n"));
             write(
                     project,
                     "c.createStatement().execute(\"" + printed(remedy, "non_job") + "\");",
                     "try (var p = c.prepareStatement(\"" + printed(remedy, "[._]epoch")
                             + "\")) { p.setLong(1, epoch); p.execute(); }");
-            assertThat(warnings(config)).isEmpty();
+            assertThat(refusals(config)).isEmpty();
             assertThat(refused(database)).isEmpty();
         }
     }
 
     @Test
-    void eachPrintedStatementRunsUnderEnforcingGuardsOrIsWarnedAbout() throws Exception {
+    void eachPrintedStatementRunsUnderEnforcingGuardsOrIsReported() throws Exception {
         List<String> unfenced = List.of(
                 "UPDATE shelf SET n = 1 WHERE id = 1",
                 "UPDATE note SET n = n - 1",
@@ -153,9 +153,26 @@ final class RefusedCodeTest {
                     .load()
                     .migrate();
 
-            assertThat(CheckRun.of(config).errors()).isZero();
-            assertThat(refused(database)).containsExactly("fenced4").isEqualTo(named(warnings(config)));
+            assertThat(CheckRun.of(config).findings()).allMatch(each -> each.rule() == Rule.RefusedWrite);
+            assertThat(refused(database)).containsExactly("fenced4").isEqualTo(named(refusals(config)));
         }
+    }
+
+    @Test
+    void oneBaselineAcceptsAWriteAndItsRefusal() throws Exception {
+        TemporaryProject project = new TemporaryProject(folder).with("~/db/migration/V1__init.sql", SCHEMA);
+        CheckConfig config = project.config().withTables("shelf", "").withDialect("postgresql");
+        methods.put("clear", "METHOD { c.createStatement().executeUpdate(\"DELETE FROM shelf\"); }");
+        write(project, "", "");
+        MigrationRun.of(
+                List.of(new BuildModule(config, () -> new Dependencies(List.of(), List.of()))),
+                MigrationOptions.NONE,
+                LocalDateTime.of(2030, 2, 3, 4, 5));
+
+        BaselineRun.write(List.of(ModuleConfig.alone(config)), line -> {});
+
+        assertThat(CheckRun.of(config).findings()).isEmpty();
+        assertThat(CheckRun.of(config).baselined()).map(ReportedFinding::rule).contains(Rule.RefusedWrite);
     }
 
     /** Returns a method that binds the epoch to every parameter of a statement. */
@@ -199,15 +216,15 @@ final class RefusedCodeTest {
         Javac.withoutChecks(folder.resolve("classes"), List.of(folder.resolve("src/main/java/Shop.java")));
     }
 
-    private static List<Finding> warnings(CheckConfig config) {
+    private static List<Finding> refusals(CheckConfig config) {
         return CheckRun.of(config).findings().stream()
                 .map(ReportedFinding::finding)
                 .filter(each -> each.rule() == Rule.RefusedWrite)
                 .toList();
     }
 
-    private static Set<String> named(List<Finding> warnings) {
-        return warnings.stream()
+    private static Set<String> named(List<Finding> refusals) {
+        return refusals.stream()
                 .flatMap(each ->
                         Pattern.compile("Shop\\.(\\w+)").matcher(each.message()).results())
                 .map(found -> found.group(1))
