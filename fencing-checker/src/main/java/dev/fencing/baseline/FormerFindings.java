@@ -2,7 +2,6 @@ package dev.fencing.baseline;
 
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
 import dev.fencing.sql.StatementDigest;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,10 +26,8 @@ final class FormerFindings {
         }
         List<Rule> rules = new ArrayList<>(List.of(finding.rule(), Rule.UnparsableSql));
         if (!sql.formerHashes().isEmpty() || finding.rule() == Rule.UnparsableSql) {
-            // The entry of a warning accepts no error: that release did not see the fault.
-            Stream.of(Rule.values())
-                    .filter(rule -> rule.defaultSeverity() == Severity.ERROR)
-                    .forEach(rules::add);
+            // The entry of a lesser finding accepts no rejection: that release did not see the fault.
+            Stream.of(Rule.values()).filter(Rule::rejectsStatement).forEach(rules::add);
         }
         return Stream.concat(sql.formerHashes().stream(), Stream.of(sql.hash()))
                 .distinct()

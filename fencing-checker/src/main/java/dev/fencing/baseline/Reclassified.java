@@ -23,7 +23,7 @@ final class Reclassified {
 
     private static final Set<String> CLAIM_RULES = Set.of(Rule.UnfencedClaim.id(), Rule.UnfencedAcknowledgement.id());
 
-    /** The errors that are now the warning {@code UnverifiableEpoch} where the callee is only guessed. */
+    /** The errors that are now {@code UnverifiableEpoch} where the callee is only guessed. */
     private static final Set<String> GUESSED_RULES = Set.of(
             Rule.EpochNotFromClaim.id(),
             Rule.FencedResultIgnored.id(),

@@ -38,7 +38,9 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
 import dev.fencing.rule.SetUpStep;
+import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.rule.result.PrintedFixes;
@@ -70,6 +72,15 @@ import org.jspecify.annotations.Nullable;
  * context and is gone with it.
  */
 final class Compilation implements TaskListener {
+
+    /** Their findings say that a caller, a lock, a value or a declaration was not found, which other code may have. */
+    private static final Set<Rule> NEED_WHOLE_BUILD = Set.of(
+            Rule.IneffectiveDeclaration,
+            Rule.RepeatedKey,
+            Rule.UnfencedInsert,
+            Rule.UnlockedRead,
+            Rule.UnverifiableEpoch,
+            Rule.UnverifiableSql);
 
     private static final Context.Key<Compilation> KEY = new Context.Key<>();
     private static final String NO_TABLES = "No table is declared, so no write is checked."
@@ -270,11 +281,7 @@ final class Compilation implements TaskListener {
             // Matching uses up the entries of a baseline, so looking ahead needs a second one.
             CompilerBaseline ahead = baselines.get();
             trial = Optional.of(new CompilerTrial(
-                    made,
-                    module,
-                    all,
-                    (file, found) -> open(file, found, ahead),
-                    ConfiguredChecks.of(state)::severity));
+                    made, module, all, (file, found) -> open(file, found, ahead), finding -> severity(finding, state)));
         }
         if (baseline.isOfLargerBuild()
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
@@ -290,6 +297,11 @@ final class Compilation implements TaskListener {
             skipped = Optional.of(ConfiguredModule.otherModules(made).skipping(retained));
         }
         return made;
+    }
+
+    Severity severity(Finding finding, VisitorState state) {
+        boolean isInDoubt = (others.isPresent() || skipped.isPresent()) && NEED_WHOLE_BUILD.contains(finding.rule());
+        return ConfiguredChecks.of(state).severity(finding, isInDoubt ? Severity.WARNING : finding.defaultSeverity());
     }
 
     /** Returns the findings that are neither left to the plugin nor in the baseline. */

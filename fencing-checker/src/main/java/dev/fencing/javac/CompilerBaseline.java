@@ -144,7 +144,7 @@ final class CompilerBaseline {
                                 finding -> isOfLargerBuild && dependsOnOtherModules(finding, classes)));
         leftToPlugin.accept(byNeedOfPlugin.getOrDefault(true, List.of()).size());
         return byNeedOfPlugin.getOrDefault(false, List.of()).stream()
-                // A check has one severity, so only the plugin can show these as warnings.
+                // Only the plugin sees whether the accepted key or trigger still fails, and shows these as warnings.
                 .filter(finding -> !matcher.isAcceptedElsewhere(finding, Set.of()))
                 .map(finding -> matcher.mayHaveMoved(finding)
                         ? matcher.explained(finding)

@@ -24,9 +24,11 @@ record ConfiguredChecks(List<String> arguments, Map<String, SeverityLevel> level
         return new ConfiguredChecks(arguments, state.severityMap());
     }
 
-    Severity severity(Finding finding) {
+    /** {@code usual} is the severity that the finding has unless an option sets that of its rule. */
+    Severity severity(Finding finding, Severity usual) {
         String check = "-Xep:" + finding.rule().id() + ":";
         boolean isOn = true;
+        boolean isRaised = false;
         for (String word : arguments) {
             if (word.startsWith(EXCLUDED)
                     && String.valueOf(URI.create(finding.path()).getPath())
@@ -36,11 +38,17 @@ record ConfiguredChecks(List<String> arguments, Map<String, SeverityLevel> level
                 isOn = false;
             } else if ((word + ":").startsWith(check)) {
                 isOn = !word.endsWith(":OFF");
+                isRaised = word.endsWith(":ERROR");
             }
         }
         if (!isOn) {
             return Severity.OFF;
+        } else if (levels.get(finding.rule().id()) != SeverityLevel.ERROR) {
+            return Severity.WARNING;
+        } else if (isRaised || usual == Severity.ERROR) {
+            return Severity.ERROR;
         }
-        return levels.get(finding.rule().id()) == SeverityLevel.ERROR ? Severity.ERROR : Severity.WARNING;
+        // Error Prone applies this option only to the checks whose findings are all warnings.
+        return arguments.contains("-XepDisableAllWarnings") ? Severity.OFF : Severity.WARNING;
     }
 }

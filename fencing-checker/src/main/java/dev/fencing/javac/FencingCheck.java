@@ -1,6 +1,7 @@
 package dev.fencing.javac;
 
 import com.google.common.collect.ImmutableRangeSet;
+import com.google.errorprone.BugPattern.SeverityLevel;
 import com.google.errorprone.VisitorState;
 import com.google.errorprone.bugpatterns.BugChecker;
 import com.google.errorprone.bugpatterns.BugChecker.CompilationUnitTreeMatcher;
@@ -69,12 +70,23 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                         own,
                         state.getElements(),
                         Compilation.of(state).left()::add)
-                .forEach(finding -> {
-                    Explained explained = Compilation.of(state).explained(finding, unit);
-                    Optional<String> fix = Compilation.of(state).fix(explained.finding(), unit);
-                    state.reportMatch(description(explained, fix, source));
-                });
+                .forEach(finding -> report(finding, unit, source, state));
         return Description.NO_MATCH;
+    }
+
+    @SuppressWarnings("RestrictedApi") // Only overrideSeverity lets one check report both errors and warnings.
+    private void report(Finding finding, CompilationUnitTree unit, CharSequence source, VisitorState state) {
+        Compilation compilation = Compilation.of(state);
+        Severity severity = compilation.severity(finding, state);
+        if (severity == Severity.OFF) {
+            return;
+        }
+        Explained explained = compilation.explained(finding, unit);
+        Description.Builder description = description(explained, compilation.fix(explained.finding(), unit), source);
+        if (severity == Severity.WARNING && state.severityMap().get(rule.id()) == SeverityLevel.ERROR) {
+            description.overrideSeverity(SeverityLevel.WARNING);
+        }
+        state.reportMatch(description.build());
     }
 
     /** A rule that is off unless switched on. */
@@ -93,7 +105,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         }
     }
 
-    private Description description(Explained explained, Optional<String> steps, CharSequence source) {
+    private Description.Builder description(Explained explained, Optional<String> steps, CharSequence source) {
         Finding finding = explained.finding();
         Fix fix = edited(finding);
         boolean shown = !fix.isEmpty() && isInOneLine(finding.edits(), source);
@@ -108,8 +120,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                                 .orElse("")
                         + advice
                         + Offer.describe(explained.offers()).replace("\n", "\n    "))
-                .addFix(fix)
-                .build();
+                .addFix(fix);
     }
 
     /** Whether Error Prone will show all of a fix: of one that changes several lines it shows the first. */

@@ -41,7 +41,8 @@ public final class FencingPlugin implements Plugin {
                                     ? "-XepAllErrorsAsWarnings"
                                     : "-XepAllDisabledChecksAsWarnings");
             if (warns ? !given.contains("-XepDisableAllWarnings") : rule.defaultSeverity() == Severity.ERROR) {
-                options.add("-Xep:" + rule.id() + (warns ? ":WARN" : ":ERROR"));
+                // ":ERROR" would also raise the rule's warnings.
+                options.add("-Xep:" + rule.id() + (warns ? ":WARN" : ""));
             }
         }
         options.addAll(given);

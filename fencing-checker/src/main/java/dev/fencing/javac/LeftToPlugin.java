@@ -61,7 +61,7 @@ final class LeftToPlugin {
         return remaining;
     }
 
-    /** Removes and counts the warnings that the name of the primary pool may refute. */
+    /** Removes and counts the findings that the name of the primary pool may refute. */
     List<Finding> withoutPools(List<Finding> findings) {
         List<Finding> remaining = new ArrayList<>(findings);
         if (remaining.removeIf(each -> each.rule() == Rule.UnverifiableDatabase)) {

@@ -1,10 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#MutableFencedEntity}. */
-@BugPattern(summary = "A JPA mapping is incompatible with its table's fence", severity = WARNING)
+@BugPattern(summary = "A JPA mapping is incompatible with its table's fence", severity = ERROR)
 public final class MutableFencedEntity extends FencingCheck {}

@@ -1,10 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#RepeatedKey}. */
-@BugPattern(summary = "Two jobs of a claim table can have the same key", severity = WARNING)
+@BugPattern(summary = "Two jobs of a claim table can have the same key", severity = ERROR)
 public final class RepeatedKey extends FencingCheck {}

@@ -1,10 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnfencedInsert}. */
-@BugPattern(summary = "A worker's insert or upsert does not check its claim under a lock", severity = WARNING)
+@BugPattern(summary = "A worker's insert or upsert does not check its claim under a lock", severity = ERROR)
 public final class UnfencedInsert extends FencingCheck {}

@@ -4,7 +4,6 @@ import dev.fencing.code.mapping.Entities;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
-import dev.fencing.rule.Severity;
 import dev.fencing.rule.parse.DialectChooser;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
@@ -126,7 +125,7 @@ final class UnknownDialect {
         // A mapper statement without its method is judged by its SQL alone.
         long errors = new FenceChecker(tables)
                 .mapper(source, Optional.empty(), Notation.SQL).findings().stream()
-                        .filter(each -> each.rule().defaultSeverity() == Severity.ERROR)
+                        .filter(each -> each.rule().rejectsStatement())
                         .count();
         Fit fit = Statements.read(text, reading).fit();
         boolean isOperator = fit == Fit.DOUBTFUL && XOR.matcher(text.chars()).find();

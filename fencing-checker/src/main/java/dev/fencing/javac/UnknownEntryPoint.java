@@ -1,10 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnknownEntryPoint}. */
-@BugPattern(summary = "A fenced table is written from an entry point that may be a job", severity = WARNING)
+@BugPattern(summary = "A fenced table is written from an entry point that may be a job", severity = ERROR)
 public final class UnknownEntryPoint extends FencingCheck {}

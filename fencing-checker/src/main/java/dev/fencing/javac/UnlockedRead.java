@@ -1,10 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnlockedRead}. */
-@BugPattern(summary = "A fenced write stores a value from a read that did not lock the row", severity = WARNING)
+@BugPattern(summary = "A fenced write stores a value from a read that did not lock the row", severity = ERROR)
 public final class UnlockedRead extends FencingCheck {}

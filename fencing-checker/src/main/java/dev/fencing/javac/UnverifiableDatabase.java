@@ -1,10 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnverifiableDatabase}. */
-@BugPattern(summary = "A job may write a fenced table in another database than that of its lease", severity = WARNING)
+@BugPattern(summary = "A job may write a fenced table in another database than that of its lease", severity = ERROR)
 public final class UnverifiableDatabase extends FencingCheck {}

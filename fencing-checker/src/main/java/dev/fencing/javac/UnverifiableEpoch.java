@@ -1,10 +1,10 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnverifiableEpoch}. */
-@BugPattern(summary = "The origin of a bound epoch cannot be determined", severity = WARNING)
+@BugPattern(summary = "The origin of a bound epoch cannot be determined", severity = ERROR)
 public final class UnverifiableEpoch extends FencingCheck {}

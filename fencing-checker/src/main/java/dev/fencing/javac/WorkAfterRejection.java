@@ -1,6 +1,6 @@
 package dev.fencing.javac;
 
-import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
 import dev.fencing.rule.Rule;
@@ -8,5 +8,5 @@ import dev.fencing.rule.Rule;
 /** The rule {@link Rule#WorkAfterRejection}. */
 @BugPattern(
         summary = "The worker notices that a write was rejected, and repeats it or goes on to other writes",
-        severity = WARNING)
+        severity = ERROR)
 public final class WorkAfterRejection extends FencingCheck {}

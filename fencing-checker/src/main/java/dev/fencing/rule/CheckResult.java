@@ -17,7 +17,7 @@ public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
 
     /**
      * Whether there are no findings other than {@link Rule#UnfencedInsert}. Callers run further checks only on accepted
-     * SQL, and that warning must not prevent those checks. Neither must a finding that depends on other statements.
+     * SQL, and that finding must not prevent those checks. Neither must a finding that depends on other statements.
      */
     public boolean isAccepted() {
         return findings.stream()

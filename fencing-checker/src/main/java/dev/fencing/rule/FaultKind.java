@@ -6,6 +6,8 @@ package dev.fencing.rule;
  */
 public enum FaultKind {
     OTHER,
+    /** The part of a rule that is an error, while its other findings are {@linkplain Rule#hasWarnings warnings}. */
+    SEVERE,
     /** The statement lacks a part, so that every database rejects it. */
     INCOMPLETE_STATEMENT,
     /** The statement relies on those of the worker, which javac does not see. */

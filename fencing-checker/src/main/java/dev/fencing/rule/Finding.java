@@ -309,6 +309,11 @@ public record Finding(
         this(rule, path, start, end, table, message, remedy, List.of());
     }
 
+    /** Returns the severity that it has unless its rule is given another. For internal use. */
+    public Severity defaultSeverity() {
+        return rule.hasWarnings() && faultKind != FaultKind.SEVERE ? Severity.WARNING : rule.defaultSeverity();
+    }
+
     /** Returns a copy with another range in the same file. */
     public Finding at(int newStart, int newEnd) {
         return with(copy -> {

@@ -29,6 +29,19 @@ final class ConfiguredChecksTest {
         ConfiguredChecks checks =
                 new ConfiguredChecks(List.of(arguments.split(" ", -1)), Map.of("UnfencedClaim", SeverityLevel.ERROR));
 
-        assertThat(checks.severity(finding)).isEqualTo(expected);
+        assertThat(checks.severity(finding, Severity.ERROR)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        -Xep:LostWork,          WARNING
+        -Xep:LostWork:ERROR,    ERROR
+        -XepDisableAllWarnings, OFF
+        """)
+    void theArgumentsCanRaiseOrHideTheWarningOfAnErrorCheck(String argument, Severity expected) {
+        Finding finding = new Finding(Rule.LostWork, "file:///Jobs.java", 0, 0, Optional.empty(), "", Optional.empty());
+        ConfiguredChecks checks = new ConfiguredChecks(List.of(argument), Map.of("LostWork", SeverityLevel.ERROR));
+
+        assertThat(checks.severity(finding, Severity.WARNING)).isEqualTo(expected);
     }
 }

@@ -25,7 +25,7 @@ public interface FencingExtension {
     /** Files and folders with Java sources, in addition to those of the source set {@code main}. */
     ListProperty<String> getSources();
 
-    /** Severities of individual rules, such as {@code UnfencedInsert:error}. */
+    /** Severities of individual rules, such as {@code UnreadInput:error}. */
     ListProperty<String> getSeverities();
 
     /** Ant-style patterns of the files whose findings are not reported. */

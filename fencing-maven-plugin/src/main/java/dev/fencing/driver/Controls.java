@@ -34,7 +34,7 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
     /**
      * Parses the options.
      *
-     * @param severities entries such as {@code UnfencedInsert:error}; the last one for a rule applies
+     * @param severities entries such as {@code UnreadInput:error}; the last one for a rule applies
      * @throws ConfigurationException if a rule or severity is unknown, or an entry is malformed
      */
     public static Controls parse(List<String> severities, List<String> excludes) {
@@ -42,11 +42,14 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
         for (String entry : severities) {
             String[] parts = entry.split("[:=]", -1);
             if (parts.length != 2) {
-                throw invalid("a malformed entry", entry, "write it like UnfencedInsert:error");
+                throw invalid("a malformed entry", entry, "write it like UnreadInput:error");
             }
             Rule rule = rule(parts[0].strip());
             changed.put(rule.id(), severity(parts[1].strip()));
-            changed.remove(rule.id(), rule.defaultSeverity());
+            // A configured severity applies to all findings of a rule, so "error" also raises its warnings.
+            if (!rule.hasWarnings()) {
+                changed.remove(rule.id(), rule.defaultSeverity());
+            }
         }
         if (excludes.stream().anyMatch(String::isBlank)) {
             throw new ConfigurationException(

@@ -87,7 +87,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     @Parameter(property = "fencing.baseline")
     private @Nullable String baseline;
 
-    /** Severities of individual rules: {@code UnfencedInsert:error,UnverifiableWrite:warning,UnlockedRead:off}. */
+    /** Severities of individual rules: {@code UnreadInput:error,UnverifiableWrite:warning,UnlockedRead:off}. */
     @Parameter(property = "fencing.severities")
     private @Nullable List<@Nullable String> severities;
 

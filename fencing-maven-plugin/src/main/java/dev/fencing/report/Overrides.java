@@ -1,6 +1,6 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.Rule;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.Severity;
 import java.util.Collections;
 import java.util.List;
@@ -32,8 +32,8 @@ public record Overrides(Map<String, Severity> severities, Map<String, List<Strin
         return excluded.values().stream().flatMap(List::stream).collect(Collectors.toSet());
     }
 
-    Severity severity(Rule rule) {
-        return severities.getOrDefault(rule.id(), rule.defaultSeverity());
+    Severity severity(Finding finding) {
+        return severities.getOrDefault(finding.rule().id(), finding.defaultSeverity());
     }
 
     /** Returns one sentence for each option. */

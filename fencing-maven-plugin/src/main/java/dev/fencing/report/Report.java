@@ -74,11 +74,11 @@ public record Report(
         Function<String, Lines> lines = perFile(texts, (path, text) -> Lines.of(text));
         Function<String, Fingerprints> fingerprints = perFile(texts, Fingerprints::new);
         List<ReportedFinding> findings = result.findings().stream()
-                .filter(f -> overrides.severity(f.rule()) != Severity.OFF && !excluded.contains(f.path()))
+                .filter(f -> overrides.severity(f) != Severity.OFF && !excluded.contains(f.path()))
                 .distinct()
                 .map(f -> new ReportedFinding(
                         f,
-                        overrides.severity(f.rule()),
+                        overrides.severity(f),
                         lines.apply(f.path()),
                         fingerprints.apply(f.path()).of(f)))
                 .sorted(ReportedFinding.ORDER)

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * <p>A method that passes its own parameter there, such as a template method or a decorator, requires the epoch from
  * its callers in turn. The marks are not simply shared within a hierarchy, because another implementation may need no
  * epoch. A library's interface such as {@code Consumer} has any number of those, so a call through it requires nothing,
- * and the mark gets a warning instead.
+ * and the mark is reported instead.
  */
 public final class EpochRequirements {
 

@@ -5,6 +5,7 @@ import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.sql.ComputedNames;
 import dev.fencing.code.checks.sql.MissingConstants;
 import dev.fencing.code.checks.sql.ThreadSql;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
@@ -12,6 +13,7 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
@@ -72,6 +74,7 @@ final class SqlTextChecker {
         for (Finding finding : found.findings()) {
             missingConstants
                     .report(finding, use, text)
+                    .map(reported -> withSeverity(reported, body, use))
                     .flatMap(reported -> inFile.add(body.place(), use, text.constants(), reported))
                     .ifPresent(allowance -> allowed.put(finding.table().orElse(""), allowance));
         }
@@ -89,15 +92,29 @@ final class SqlTextChecker {
     void reportUnknown(MethodState body, SqlUse use, Alternative text) {
         boolean given = !text.parameters().isEmpty() && body.place().given().containsAll(text.parameters());
         if (use.isRun() && !given) {
-            inFile.put(new Problem(
+            Finding unknown = new Problem(
                             Rule.UnverifiableSql,
                             use.at(),
                             "The SQL executed here is unknown, so it may write a fenced table.",
                             text.parameters().isEmpty()
                                     ? "Build the SQL from constants in this method, where no other code can change it."
                                     : "Annotate the parameter that has the SQL with @ExecutesSql, so that the callers are checked.")
-                    .in(file));
+                    .in(file);
+            inFile.put(withSeverity(unknown, body, use));
         }
+    }
+
+    /** Unknown SQL is an error where a job without a lease executes it as an update, because nothing fences that. */
+    private Finding withSeverity(Finding finding, MethodState body, SqlUse use) {
+        return finding.rule() == Rule.UnverifiableSql && isUpdate(body, use) && jobFence.runsWithoutLease(use)
+                ? finding.ofKind(FaultKind.SEVERE).adding("A job without a lease runs it.")
+                : finding;
+    }
+
+    private static boolean isUpdate(MethodState body, SqlUse use) {
+        return body.callsInOrder().stream()
+                .flatMap(call -> body.executedBy(call).stream())
+                .anyMatch(each -> each.use().equals(use) && each.outcome() != Operation.Outcome.ROWS);
     }
 
     /** Reports a script that cannot be parsed. */

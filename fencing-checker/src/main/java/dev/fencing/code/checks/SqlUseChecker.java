@@ -23,7 +23,6 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
@@ -210,7 +209,7 @@ final class SqlUseChecker {
         }
         CheckResult result = threadSql.check(body, use, text, MapperScripts.notation(text, use.language()), false);
         return result.findings().stream()
-                .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR && !Messages.isIncomplete(found));
+                .anyMatch(found -> found.rule().rejectsStatement() && !Messages.isIncomplete(found));
     }
 
     /** SQL is reported only at its declaration, but its update count matters here only if it was accepted there. */

@@ -4,6 +4,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Indirection;
@@ -24,10 +25,11 @@ public record Problem(
         Optional<String> remedy,
         Optional<TextExpression> query,
         FixKind fixKind,
+        FaultKind faultKind,
         Optional<Indirection> former) {
 
     public Problem(Rule rule, Span at, Optional<String> table, String message, Optional<String> remedy) {
-        this(rule, at, table, message, remedy, Optional.empty(), FixKind.OTHER, Optional.empty());
+        this(rule, at, table, message, remedy, Optional.empty(), FixKind.OTHER, FaultKind.OTHER, Optional.empty());
     }
 
     public Problem(Rule rule, Span at, String message, String fix) {
@@ -54,7 +56,12 @@ public record Problem(
     }
 
     public Problem fixedBy(FixKind kind) {
-        return new Problem(rule, at, table, message, remedy, query, kind, former);
+        return new Problem(rule, at, table, message, remedy, query, kind, faultKind, former);
+    }
+
+    /** Returns a copy that is an error, although its rule has warnings too. */
+    public Problem severe() {
+        return new Problem(rule, at, table, message, remedy, query, fixKind, FaultKind.SEVERE, former);
     }
 
     /** Returns a copy that the baseline's entries for any one of these earlier reports accept. */
@@ -67,12 +74,14 @@ public record Problem(
                 remedy,
                 query,
                 fixKind,
+                faultKind,
                 Indirection.ofFormer(Indirection.Role.FORMER_PLACE, reports));
     }
 
     public Finding in(SourceFile file) {
         return new Finding(rule, file.path(), at.start(), at.end(), table, message, remedy)
                 .fixedBy(fixKind)
+                .ofKind(faultKind)
                 .through(former);
     }
 }

@@ -21,7 +21,7 @@ record WriteOutcome(Optional<Diagnostic> diagnostic, boolean isReset) {
         return of(Optional.of(diagnostic));
     }
 
-    /** Whether the write has a violation other than the warning {@code UnfencedInsert}. */
+    /** Whether the write has a violation other than {@code UnfencedInsert}. */
     boolean isRejected() {
         return diagnostic.filter(each -> each.rule() != Rule.UnfencedInsert).isPresent();
     }

@@ -1,7 +1,6 @@
 package dev.fencing.rule.result;
 
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.table.TableName;
@@ -72,7 +71,7 @@ public final class PendingResults {
         }
     }
 
-    /** Adds the result of another reading of a write. An error that the write already has stays as it is. */
+    /** Adds the result of another reading of a write. A write that is rejected already stays as it is. */
     public void addUnlessReported(PendingResult result) {
         Integer earlier = current.get(new Site(result.start(), result.tables()));
         if (earlier == null) {
@@ -80,7 +79,7 @@ public final class PendingResults {
         } else if (result.isViolation()
                 && all.get(earlier)
                         .diagnostic()
-                        .filter(each -> each.rule().defaultSeverity() == Severity.ERROR)
+                        .filter(each -> each.rule().rejectsStatement())
                         .isEmpty()) {
             all.set(earlier, result);
         }

@@ -234,7 +234,7 @@ public final class MigrationCheck {
         return finding.table()
                 .map(table -> Optional.ofNullable(doubts.get(table)))
                 .orElseGet(() -> doubts.values().stream().findFirst())
-                .filter(any -> finding.rule().defaultSeverity() == Severity.ERROR)
+                .filter(any -> finding.defaultSeverity() == Severity.ERROR)
                 .map(why -> finding.as(Rule.UnverifiableMigration)
                         .saying(
                                 "This write"

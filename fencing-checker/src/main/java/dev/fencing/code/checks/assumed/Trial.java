@@ -62,7 +62,7 @@ public final class Trial {
         after.forEach(each -> remaining.putIfAbsent(placeOf(each), each));
         before.forEach(each -> original.putIfAbsent(placeOf(each), each));
         this.appeared = after.stream()
-                .filter(each -> each.rule().defaultSeverity() == Severity.ERROR && !original.containsKey(placeOf(each)))
+                .filter(each -> each.defaultSeverity() == Severity.ERROR && !original.containsKey(placeOf(each)))
                 .toList();
         List<Finding> settled = before.stream()
                 .filter(each -> mayExplain(each) && !remaining.containsKey(placeOf(each)))

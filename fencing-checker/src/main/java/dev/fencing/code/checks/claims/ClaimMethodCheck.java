@@ -142,7 +142,7 @@ public final class ClaimMethodCheck {
                                 && call.getValue().callee().filter(claiming).isPresent());
     }
 
-    /** Whether a value is the epoch that an implementation in memory hands out. Its warning stands for that value. */
+    /** Whether a value is the epoch that an implementation in memory hands out. Its finding stands for that value. */
     public boolean isIssuedInMemory(SourceFile file, Span value) {
         for (ClaimImplementations.Implementation found : ClaimImplementations.in(module, file)) {
             MethodState body =

@@ -29,10 +29,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Judges the arguments that {@link EpochRequirements} finds, and warns of a mark whose callers cannot be found.
+ * Judges the arguments that {@link EpochRequirements} finds, and reports a mark whose callers cannot be found.
  *
- * <p>Nothing at such a call asks for an epoch, so correct code may have carried it there in any way. An argument is an
- * error only if it is known not to be the claim's. If its origin is merely lost, it gets a warning.
+ * <p>Nothing at such a call asks for an epoch, so correct code may have carried it there in any way. An argument is
+ * {@code EpochNotFromClaim} only if it is known not to be the claim's. If its origin is merely lost, it is
+ * {@code UnverifiableEpoch}.
  */
 public record RequiredEpochCheck(TransactionModel model, PresentedEpochs presented, Contexts contexts) {
 
@@ -47,7 +48,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
                                 found.add(new MethodState.Passed(required.call().name(), at, source)));
             }
         }
-        // A call may reach several methods, and an error for one makes a warning for another needless.
+        // A call may reach several methods, and a wrong epoch for one makes a doubt about another needless.
         return found.stream()
                 .filter(each -> each.source() instanceof Provenance.Other || !hasError(found, each.at()))
                 .toList();
@@ -100,7 +101,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
     }
 
     /**
-     * Warns where no argument can be judged, because a call and the method that it runs are not known to belong
+     * Reports where no argument can be judged, because a call and the method that it runs are not known to belong
      * together.
      */
     public void checkUnfollowed(MethodState body) {

@@ -55,7 +55,7 @@ public record ChangeCheck(OrmAnalysis orm, FileFindings findings, OrmWrites reco
                 String name = entity.in().type().name();
                 boolean own = orm.entities().fenced(entity.rows()).contains(table);
                 if (own && !entity.tracked()) {
-                    findings.add(
+                    findings.addSevere(
                             member,
                             Rule.MutableFencedEntity,
                             site.at().span(),

@@ -4,8 +4,10 @@ import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.SavingCalls;
+import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
+import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.JobConnections;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
@@ -27,6 +29,14 @@ public record JobFence(OrmAnalysis orm, FileWrites writes) {
     /** The same, even if nothing else in the program needs the callers of its writes. */
     public boolean runsOnlyInJobs(SqlUse use) {
         return use.isRun() && orm.hasEpochFence() && isOnJobConnection(use);
+    }
+
+    /** Whether a timer, a listener or a similar job runs SQL without any lease or claim. */
+    public boolean runsWithoutLease(SqlUse use) {
+        return writes.at(use.at()).stream()
+                .flatMap(at -> orm.scopes().at(at.member(), at.at()).stream())
+                .map(Contexts.Context::start)
+                .anyMatch(start -> start.isBackground() && !start.hasClaim() && start != Start.SHUTDOWN);
     }
 
     /** Whether a job fences a statement whichever table it writes, so that a computed name does not matter. */

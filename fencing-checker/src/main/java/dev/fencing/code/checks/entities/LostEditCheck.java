@@ -33,7 +33,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Warns of the ways in which Hibernate loses a change to a fenced entity without an error.
+ * Reports the ways in which Hibernate loses a change to a fenced entity without an error.
  *
  * <pre>{@code
  * bins.save(edited);                    // @Immutable: the edit is dropped
@@ -87,7 +87,7 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
         for (Expression.Call save : merges(member, entity)) {
             // Any other save of such a table is an error.
             if (!table.hasEpochColumn() || new OrmRules(orm).isNonJob(new Mention(member, save), table)) {
-                findings.add(
+                findings.addSevere(
                         member,
                         Rule.MutableFencedEntity,
                         save.span(),

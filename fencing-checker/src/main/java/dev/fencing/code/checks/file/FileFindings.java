@@ -13,6 +13,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -144,6 +145,12 @@ public final class FileFindings {
                 new Problem(rule, at, Optional.of(table.toString()), message, Optional.of(fix)).in(file));
     }
 
+    /** The same for the part of a rule that is an error, although the rule has warnings too. */
+    public void addSevere(Member member, Rule rule, Span at, TableName table, String message, String fix) {
+        Problem problem = new Problem(rule, at, Optional.of(table.toString()), message, Optional.of(fix));
+        add(allowances(member), problem.severe().in(file));
+    }
+
     public Optional<Allowance> add(List<Allowance> here, Finding finding) {
         for (Allowance allowance : here) {
             if (finding.table().map(Names::table).filter(allowance::covers).isPresent()) {
@@ -239,6 +246,10 @@ public final class FileFindings {
         // One finding represents every SQL string that is possible here, each counted once.
         if (statements.add(key + finding.statement())) {
             findings.merge(key, finding, Finding::alsoCovering);
+        }
+        // A warning must not hide an error at the same position.
+        if (finding.faultKind() == FaultKind.SEVERE) {
+            findings.computeIfPresent(key, (any, first) -> first.ofKind(FaultKind.SEVERE));
         }
         // Several methods may run the constant at this position, each for its own callers.
         finding.paths()

@@ -38,8 +38,8 @@ import java.util.function.Predicate;
 
 /**
  * Reports {@code CurrentJob.execution().orElseThrow()} where a timer, a listener, a request or an asynchronous method
- * reaches it without a job, so that it throws. That is only a warning if a condition or another implementation may
- * prevent it. Callers that are unknown are not reported.
+ * reaches it without a job, so that it throws. That is only {@code UnverifiableEpoch} if a condition or another
+ * implementation may prevent it. Callers that are unknown are not reported.
  */
 record CurrentJobCheck(CallGraph graph) {
 

@@ -46,7 +46,7 @@ record JobNameCheck(CallGraph graph) {
     private static Optional<Problem> problem(JobSettings job, String reason, String part, String replacement) {
         String message = "Each call of " + PathMessages.name(job.member()) + " throws, because " + reason + ".";
         String fix = "Replace " + part + " with " + replacement + ".";
-        return Optional.of(new Problem(Rule.LostWork, job.span(), message, fix));
+        return Optional.of(new Problem(Rule.LostWork, job.span(), message, fix).severe());
     }
 
     private static Optional<Parameter> parameter(Member member, String variable) {

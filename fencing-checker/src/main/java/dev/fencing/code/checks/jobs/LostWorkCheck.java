@@ -14,6 +14,7 @@ import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.types.Usages;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Rule;
 import java.util.Optional;
 import java.util.Set;
@@ -33,15 +34,25 @@ final class LostWorkCheck {
     }
 
     Optional<Problem> check(JobSettings job) {
-        return acknowledgement(job).or(() -> droppedCall(job));
+        Optional<Problem> dropped = droppedCall(job);
+        // A job gets one finding, so a warning must not take the place of an error.
+        return dropped.filter(each -> each.faultKind() == FaultKind.SEVERE)
+                .or(() -> acknowledgement(job))
+                .or(() -> dropped);
     }
 
     private Optional<Problem> droppedCall(JobSettings job) {
         if (!new JobAdvice(graph).takesData(job.member())) {
-            return taskWithState(job);
+            return taskWithState(job).map(Problem::severe);
         }
         // A job with parameters and no ifTaken is invalid, which has its own finding.
-        return job.omitsIfTaken() ? Optional.empty() : constantName(job).or(() -> skippingListener(job));
+        if (job.omitsIfTaken()) {
+            return Optional.empty();
+        }
+        // Other callers may pass arguments that do not change the work, but a skipped message is acknowledged.
+        return constantName(job)
+                .or(() -> skippingListener(job))
+                .map(problem -> job.isListener(graph) ? problem.severe() : problem);
     }
 
     /** A job that states SKIP or STAND_BY has accepted that calls are dropped. One that waits has not. */

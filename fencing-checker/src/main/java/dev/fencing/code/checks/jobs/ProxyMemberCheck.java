@@ -59,7 +59,9 @@ record ProxyMemberCheck(CallGraph graph) {
                 failure(method).ifPresent(failure -> {
                     String message = "The private method " + name + failure + cause;
                     String fix = "Remove private from " + name + ".";
-                    findings.put(new Problem(Rule.UnproxiedJob, at, message, fix).in(bean.file()));
+                    findings.put(new Problem(Rule.UnproxiedJob, at, message, fix)
+                            .severe()
+                            .in(bean.file()));
                 });
             }
             for (KnownField field : in.fields().toList()) {

@@ -49,13 +49,21 @@ import org.jspecify.annotations.Nullable;
 public final class OtherDatabaseCheck {
 
     /** The code that chooses another pool. The allowances of {@code member} apply to it. */
-    private record Cause(Member member, String file, Span at, String subject, boolean isCertain) {
+    private record Cause(Member member, String file, Span at, String subject, boolean isCertain, boolean isRoutingKey) {
         static Cause possible(Member member, Span at, String subject) {
-            return new Cause(member, member.in().file().path(), at, subject, false);
+            return new Cause(member, member.in().file().path(), at, subject, false, false);
+        }
+
+        static Cause routingKey(Member member, Span at) {
+            return new Cause(member, member.in().file().path(), at, "This routing key", false, true);
+        }
+
+        Cause atCall(Member job, Span call) {
+            return new Cause(job, job.in().file().path(), call, "This call", false, isRoutingKey);
         }
 
         Cause uncertain() {
-            return new Cause(member, file, at, subject, false);
+            return new Cause(member, file, at, subject, false, isRoutingKey);
         }
     }
 
@@ -106,7 +114,11 @@ public final class OtherDatabaseCheck {
                         + " a write of the fenced table " + table + " to another pool than that of the lease of "
                         + PathMessages.name(each.job()) + ". A lease fences only its own database.";
                 String fix = "Use the epoch predicate for " + table + ", which needs no lease in its database.";
-                findings.add(cause.member(), each.rule(), cause.at(), table, message, fix);
+                if (cause.isRoutingKey()) {
+                    findings.addSevere(cause.member(), each.rule(), cause.at(), table, message, fix);
+                } else {
+                    findings.add(cause.member(), each.rule(), cause.at(), table, message, fix);
+                }
             }
             each.write()
                     .own()
@@ -162,7 +174,7 @@ public final class OtherDatabaseCheck {
                 } else if (cause.isPresent()) {
                     Cause reported = isInView(cause.get())
                             ? cause.get()
-                            : Cause.possible(job, first.at().span(), "This call");
+                            : cause.get().atCall(job, first.at().span());
                     all.add(new Found(reported, job, step));
                 }
             }
@@ -210,7 +222,7 @@ public final class OtherDatabaseCheck {
         return changes.stream()
                 .filter(each -> !keys.isDefault(each, visit.leasePool()))
                 .map(RoutingKeys.Change::call)
-                .map(call -> Cause.possible(call.member(), call.at().span(), "This routing key"))
+                .map(call -> Cause.routingKey(call.member(), call.at().span()))
                 .findFirst();
     }
 
@@ -227,7 +239,12 @@ public final class OtherDatabaseCheck {
                 && leasePool.stream()
                         .noneMatch(each -> (name + "_").startsWith(each + "_") || each.startsWith(name + "_"));
         return Optional.of(new Cause(
-                member, selection.in().file().path(), selection.annotation().span(), "This annotation", isCertain));
+                member,
+                selection.in().file().path(),
+                selection.annotation().span(),
+                "This annotation",
+                isCertain,
+                false));
     }
 
     /**

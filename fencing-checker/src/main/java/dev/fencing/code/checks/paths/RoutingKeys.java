@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * try { stock.set(count); } finally { Tenants.clear(); }
  * }</pre>
  *
- * <p>Calls count in the order of the text, whatever their conditions. So the result is only good for a warning.
+ * <p>Calls count in the order of the text, whatever their conditions. So the result is not certain.
  */
 final class RoutingKeys {
 

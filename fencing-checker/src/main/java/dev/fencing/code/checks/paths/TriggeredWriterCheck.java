@@ -146,7 +146,7 @@ public final class TriggeredWriterCheck {
                 jobs.add(next);
             }
         }
-        // A job that is known to trigger the write needs no warning that it may.
+        // A job that is known to trigger the write needs no finding that it may.
         List<Member> known =
                 jobs.stream().filter(Visit::isError).map(Visit::member).toList();
         jobs.removeIf(each -> !each.isError() && known.contains(each.member()));
@@ -259,6 +259,11 @@ public final class TriggeredWriterCheck {
                 : "The job " + PathMessages.name(job.member());
         String message = subject + " may trigger this write of the fenced table " + table
                 + ", outside a lease. The @NonJobWriter on the way checks none.";
-        findings.add(write.member(), Rule.UnknownEntryPoint, write.at().span(), table, message, fix);
+        if (job.isAtLimit()) {
+            findings.add(write.member(), Rule.UnknownEntryPoint, write.at().span(), table, message, fix);
+        } else {
+            findings.addSevere(
+                    write.member(), Rule.UnknownEntryPoint, write.at().span(), table, message, fix);
+        }
     }
 }

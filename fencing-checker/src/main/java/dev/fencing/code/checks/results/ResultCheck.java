@@ -52,7 +52,7 @@ public final class ResultCheck {
                         || (needsLaterWork && work.isAssumedAbsent(problem.rule(), body.file(), defect.at()))) {
                     continue;
                 }
-                // A defect that depends on a guessed callee is only a warning.
+                // A defect that depends on a guessed callee gets the rule for what cannot be verified.
                 boolean isGuess =
                         isOwn && certain.stream().noneMatch(each -> each.at().equals(defect.at()));
                 problems.add(isGuess ? guessed(defect) : problem);

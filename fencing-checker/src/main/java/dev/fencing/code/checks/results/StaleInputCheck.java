@@ -14,6 +14,7 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.InputReads;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.RowAccess;
@@ -99,15 +100,13 @@ public final class StaleInputCheck {
     private void report(MethodState body, Expression read, Expression write) {
         if (body.problems().stream()
                 .noneMatch(each -> each.rule() == Rule.UnlockedRead && each.at().equals(write.span()))) {
-            body.report(
-                    Rule.UnlockedRead,
-                    write.span(),
-                    "This stores a value that " + Trees.methodOf(read) + "() read before the "
-                            + (hasOwnLock ? "token was drawn." : "lease was taken.")
-                            + " A worker that pauses in between gets the newest epoch and stores the old value.",
-                    hasOwnLock
-                            ? "Keep this order: take the lock, draw one token, read, and write."
-                            : "Read the value inside the job, after the lease is taken.");
+            String message = "This stores a value that " + Trees.methodOf(read) + "() read before the "
+                    + (hasOwnLock ? "token was drawn." : "lease was taken.")
+                    + " A worker that pauses in between gets the newest epoch and stores the old value.";
+            String fix = hasOwnLock
+                    ? "Keep this order: take the lock, draw one token, read, and write."
+                    : "Read the value inside the job, after the lease is taken.";
+            body.problems().add(new Problem(Rule.UnlockedRead, write.span(), message, fix).severe());
         }
     }
 

@@ -163,7 +163,7 @@ public final class UnlockedReadCheck {
         String message = "This write stores a value computed from an unlocked read of " + table
                 + ", so an update between the two is lost.";
         // A lock needs a transaction, which changes where the job commits. The rule's page gives the choices.
-        return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.empty());
+        return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.empty()).severe();
     }
 
     private List<RowAccess> direct(MethodState body, Expression call) {

@@ -180,7 +180,7 @@ public record SqlCheck(
             placed = saves.explain(placed, use);
             all.add(ofBinding ? origins.addTo(placed, others.get(0).at()) : placed);
         }
-        // A warning about an upsert's new row must not hide a finding about its update.
+        // A finding about an upsert's new row must not hide a finding about its update.
         List<Finding> ofNewRows =
                 all.stream().filter(each -> each.rule() == Rule.UnfencedInsert).toList();
         boolean warnsOnly = found.isAccepted() && !ofNewRows.isEmpty();

@@ -23,6 +23,7 @@ import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite.Effect;
@@ -168,6 +169,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                         Optional.of("Use an explicit statement with the epoch predicate in a @FencedWrite method."),
                         query,
                         FixKind.OTHER,
+                        FaultKind.OTHER,
                         Optional.empty()));
     }
 
