@@ -18,6 +18,8 @@ public enum FaultKind {
     UNMARKED_CLAIM,
     /** The value that is used as the epoch is not that of a claim. */
     OTHER_EPOCH,
+    /** The write may be on another pool because of an injection, which a bean that javac does not see may settle. */
+    UNCLEAR_INJECTION,
     /** Every path to the write begins in a method that nothing calls. */
     UNUSED_CODE,
     /** The write is in an old migration. It is not shown, and only keeps the entry that a baseline may have for it. */

@@ -17,6 +17,7 @@ import dev.fencing.code.declarations.FencedWriteTables;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.execution.RuntimePresence;
+import dev.fencing.code.execution.XmlPools;
 import dev.fencing.code.mappers.MappedQueries;
 import dev.fencing.code.mappers.MappedRelations;
 import dev.fencing.code.mappers.MapperMethods;
@@ -350,6 +351,11 @@ public final class JavaSources {
             ConfiguredModule.configureDynamicPools(
                     index(), primary.stream().flatMap(List::stream).toList());
         }
+    }
+
+    /** Tells the analysis which pools Spring's XML files declare. */
+    public void configureXmlPools(List<String> names) {
+        new XmlPools(Set.copyOf(names)).applyTo(index());
     }
 
     /** Tells the analysis whether the build is known to lack the runtime. */

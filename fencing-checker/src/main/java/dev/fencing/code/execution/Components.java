@@ -29,7 +29,7 @@ public final class Components {
         this.graph = graph;
         ProgramIndex module = graph.module();
         module.allTypes()
-                .filter(this::isDeclared)
+                .filter(in -> isDeclared(graph, in))
                 .forEach(in -> types.addAll(module.withSupertypes(in.type().qualifiedName())));
         BeanMethods.of(graph).ofType(type -> true).stream()
                 .flatMap(each -> Stream.concat(
@@ -101,7 +101,8 @@ public final class Components {
                                 && !new FencedJobMethods(graph).isLifecycleCallback(member)));
     }
 
-    private boolean isDeclared(Known in) {
+    /** Whether a class is annotated as a component. */
+    public static boolean isDeclared(CallGraph graph, Known in) {
         return graph.withMetaAnnotations(in, in.type().annotations())
                 .anyMatch(each -> ThreadTransactions.declaresComponent(Names.simple(each.type())));
     }

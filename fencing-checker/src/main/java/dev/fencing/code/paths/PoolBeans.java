@@ -3,7 +3,10 @@ package dev.fencing.code.paths;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Bean;
 import dev.fencing.code.execution.BeanMethods;
+import dev.fencing.code.execution.BeanSelection;
+import dev.fencing.code.execution.Beans;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Match;
 import dev.fencing.code.resolve.Member;
@@ -15,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides whether the sources settle that a factory is on another pool than a job's. {@link PoolTracer} only finds that
@@ -36,12 +40,16 @@ record PoolBeans(CallGraph graph, BeanMethods beans) {
             // The factory makes its own pool, which the runtime never sees.
             return Match.ALWAYS;
         }
-        List<Member> pools = beans.pools().stream()
-                .filter(each -> graph.module().runTogether(factory.in(), each.in()))
+        BeanSelection selection = BeanSelection.of(graph);
+        if (selection.isLeftToBoot(factory.in(), DataSources.POOL)) {
+            // Boot's own pool always exists, and is made from no other.
+            return Match.ALWAYS;
+        }
+        List<Bean> candidates = selection.any(factory.in(), DataSources.POOL).beans().stream()
+                .filter(Bean::isDefaultCandidate)
                 .toList();
-        List<Member> ofJob = pools.stream()
-                .filter(each -> beans.isPrimary(each) || beans.hasDefaultName(each))
-                .toList();
+        List<Member> pools = methods(candidates.stream());
+        List<Member> ofJob = methods(candidates.stream().filter(each -> selection.areOfJob(List.of(each))));
         if (ofJob.isEmpty()) {
             // The application starts only while one pool is active, which is then the job's.
             boolean areAlternatives = pools.size() > 1
@@ -56,6 +64,14 @@ record PoolBeans(CallGraph graph, BeanMethods beans) {
                         .isPresent());
         boolean existsAlways = ofJob.stream().anyMatch(pool -> existsWith(pool, factory));
         return sharesNone && existsAlways ? Match.ALWAYS : Match.MAYBE;
+    }
+
+    private List<Member> pools() {
+        return methods(Beans.of(graph).pools().stream());
+    }
+
+    private static List<Member> methods(Stream<Bean> beans) {
+        return beans.flatMap(each -> each.method().stream()).toList();
     }
 
     /** Whether a bean has no condition, such as a profile, that the other one lacks. */
@@ -84,7 +100,7 @@ record PoolBeans(CallGraph graph, BeanMethods beans) {
                 callees.stream().filter(each -> !beans.makesNewPool(each)).forEach(used::add);
             }
         }
-        used.retainAll(beans.pools());
+        used.retainAll(pools());
         return Optional.of(used);
     }
 
@@ -103,7 +119,7 @@ record PoolBeans(CallGraph graph, BeanMethods beans) {
             return Optional.of(List.of());
         }
         List<Member> found = PoolTracer.of(graph).otherPool(use).stream()
-                .flatMap(name -> beans.pools().stream().filter(each -> beans.hasName(each, name)))
+                .flatMap(name -> pools().stream().filter(each -> beans.hasName(each, name)))
                 .toList();
         return found.isEmpty() && isPool ? Optional.empty() : Optional.of(found);
     }

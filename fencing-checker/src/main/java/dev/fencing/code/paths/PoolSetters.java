@@ -2,9 +2,11 @@ package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Beans;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
@@ -20,6 +22,23 @@ record PoolSetters(CallGraph graph) {
         return graph.module().shared(Pools.class, type, () -> new Pools(find(type))).values().stream();
     }
 
+    /** Returns what the constructors of an own client pass to that of the library, as in {@code super(depot)}. */
+    private Stream<Mention> passedToSuper(String type) {
+        if (!Beans.of(graph).isClient(type)) {
+            return Stream.empty();
+        }
+        return graph.module()
+                .hierarchyOf(type)
+                .flatMap(Known::methods)
+                .filter(Member::isConstructor)
+                .map(graph::body)
+                .flatMap(body -> pools(
+                        body.member(),
+                        body.syntax().calls().stream()
+                                .filter(call -> call.name().equals("super")
+                                        && body.targets(call).isEmpty())));
+    }
+
     /** Whether a method sets a pool, and only ever one that it is given. */
     boolean setsOnlyParameters(Member method) {
         List<Mention> pools = pools(method, setters(graph.body(method))).toList();
@@ -27,10 +46,10 @@ record PoolSetters(CallGraph graph) {
     }
 
     private List<Mention> find(String type) {
-        return graph.calling(DataSources::setsPool)
+        Stream<Mention> set = graph.calling(DataSources::setsPool)
                 .map(graph::body)
-                .flatMap(body -> pools(body.member(), setters(body).filter(call -> mayBeOn(type, body, call))))
-                .toList();
+                .flatMap(body -> pools(body.member(), setters(body).filter(call -> mayBeOn(type, body, call))));
+        return Stream.concat(set, passedToSuper(type)).toList();
     }
 
     private boolean mayBeOn(String type, TypedBody body, Expression.Call setter) {

@@ -3,9 +3,12 @@ package dev.fencing.code.paths;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Bean;
 import dev.fencing.code.execution.BeanMethods;
+import dev.fencing.code.execution.BeanSelection;
+import dev.fencing.code.execution.BeanSelection.Selected;
+import dev.fencing.code.execution.Beans;
 import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.ProxyTracer;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.FencingRuntime;
@@ -15,9 +18,10 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import java.util.ArrayDeque;
@@ -68,9 +72,12 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
 
     /** Whether a call that writes, or the call to which some SQL is passed, uses the pool and thread of a job. */
     public boolean isOfJob(Member member, Expression write) {
-        if (!member.hasBody() && SessionFactories.of(graph).isOnOtherPool(member.className())) {
-            return false;
-        }
+        return (member.hasBody() || !SessionFactories.of(graph).isOnOtherPool(member.className()))
+                && unfencedExecutor(member, write).isEmpty();
+    }
+
+    /** Returns the object that executes a write, if that is not on the pool and thread of a job. */
+    private Optional<Mention> unfencedExecutor(Member member, Expression write) {
         Optional<Expression.Call> call = write instanceof Expression.Call own
                 ? Optional.of(own)
                 : graph.body(member).syntax().consumer(write);
@@ -81,21 +88,40 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
             Mention next = pending.pop();
             TypedBody body = graph.body(next.member());
             Expression.Call each = (Expression.Call) next.at();
+            Mention executor = new Mention(next.member(), executor(body, each));
             List<Member> callees = body.targetsWithBody(each);
-            if (callees.isEmpty()
-                    && (isOtherPool(new Mention(next.member(), executor(body, each)))
-                            || SessionFactories.of(graph).isOnOtherPool(body.owner(each)))) {
-                return false;
+            // A subclass of a template may override the method, but it has the pool of the object that is called.
+            boolean isOfClient = overridesClient(callees);
+            if ((callees.isEmpty() || isOfClient)
+                    && (isOtherPool(executor) || SessionFactories.of(graph).isOnOtherPool(body.owner(each)))) {
+                return Optional.of(executor);
             }
             for (Member helper : callees) {
                 List<Expression.Call> inner = helpers.add(helper) ? passingSql(helper) : List.of();
                 if (inner.stream().anyMatch(sink -> leavesThread(helper, sink))) {
-                    return false;
+                    return Optional.of(next);
                 }
-                inner.forEach(sink -> pending.add(new Mention(helper, sink)));
+                inner.stream()
+                        .filter(sink -> !isOfClient
+                                || !Trees.isItself(graph.body(helper).receiver(sink)))
+                        .forEach(sink -> pending.add(new Mention(helper, sink)));
             }
         }
-        return true;
+        return Optional.empty();
+    }
+
+    private boolean overridesClient(List<Member> callees) {
+        return callees.stream().anyMatch(each -> Beans.of(graph).isClient(each.className()));
+    }
+
+    /** Returns the injections through which a write gets another pool than a job's, from the write outwards. */
+    public List<Selected> injections(Member member, Expression write) {
+        List<Selected> found = new ArrayList<>();
+        unfencedExecutor(member, write).ifPresent(start -> {
+            Consumer<Mention> collect = each -> found.addAll(injected(each));
+            traceToOtherPool(start, collect).ifPresent(collect);
+        });
+        return found;
     }
 
     /** Whether some code gives another pool than a job's to a method or constructor. */
@@ -129,7 +155,7 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
         return placements.of(member, code).stream().anyMatch(place -> placements.leavesThread(member, place));
     }
 
-    private boolean isOtherPool(Mention start) {
+    boolean isOtherPool(Mention start) {
         return origins(start).isEmpty();
     }
 
@@ -185,20 +211,66 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
                         .field(pool.at())
                         .flatMap(known ->
                                 beans.qualifier(known.in(), known.field().annotations()));
-        return qualifier.or(() -> Optional.of(Trees.nameOf(pool.at())).filter(beans::isDeclared));
+        return qualifier
+                .or(() -> Optional.of(Trees.nameOf(pool.at())).filter(beans::isDeclared))
+                .or(() -> injected(pool).stream().flatMap(this::otherBeans).findFirst());
     }
 
-    /** Returns the expressions from which a value gets its pool, or nothing if that is known to be another pool. */
+    /** Pools that are all equal candidates are left out, because only one of them can be active. */
+    private Stream<String> otherBeans(Selected selected) {
+        BeanSelection selection = BeanSelection.of(graph);
+        if (selected.isUndeclared()) {
+            return selected.qualifier().stream();
+        }
+        List<Bean> others = selected.beans().stream()
+                .filter(each -> !selection.areOfJob(List.of(each)))
+                .toList();
+        boolean areEqual = others.size() > 1
+                && others.equals(selected.beans())
+                && others.stream().allMatch(Bean::isDefaultCandidate);
+        return areEqual ? Stream.empty() : others.stream().flatMap(each -> each.names().stream());
+    }
+
+    /** Returns the expressions from which a value gets its pool, or nothing if that may be another pool. */
     private Optional<Stream<Mention>> sources(Mention use) {
+        String type = graph.body(use.member()).type(use.at()).name();
+        if (graph.module().hasSupertype(type, DataSources::isReactive)) {
+            return Optional.empty();
+        } else if (type.equals(FencingRuntime.DATA_SOURCE)) {
+            return Optional.of(Stream.empty());
+        }
+        Optional<Stream<Mention>> all = inCode(use);
+        for (Selected each : injected(use)) {
+            all = all.flatMap(known -> BeanSources.of(graph).of(each).map(more -> Stream.concat(more, known)));
+        }
+        return all;
+    }
+
+    /** Returns the beans that Spring may supply as a value. */
+    private List<Selected> injected(Mention use) {
+        Injections injections = Injections.of(graph);
+        TypedBody body = graph.body(use.member());
+        List<Selected> found = new ArrayList<>(injections.iterated(use).stream().toList());
+        Optional<KnownField> field = ownField(body, use.at());
+        int position = graph.parameter(use);
+        if (field.isPresent()) {
+            found.addAll(injections.into(field.get(), !assigned(field.get()).isEmpty()));
+        } else if (position >= 0) {
+            found.addAll(injections.into(
+                    use.member(), use.member().method().parameters().get(position)));
+        } else if (use.at() instanceof Expression.Call call) {
+            injections.lookedUp(body, call).ifPresent(found::add);
+        }
+        return found;
+    }
+
+    /** Returns the sources that the code itself gives to a value. */
+    private Optional<Stream<Mention>> inCode(Mention use) {
         Member member = use.member();
         TypedBody body = graph.body(member);
         Expression value = use.at();
         List<Expression> same = body.syntax().sources().operands(value);
-        if (graph.module().hasSupertype(body.type(value).name(), DataSources::isReactive)) {
-            return Optional.empty();
-        } else if (body.type(value).name().equals(FencingRuntime.DATA_SOURCE)) {
-            return Optional.of(Stream.empty());
-        } else if (!same.isEmpty()) {
+        if (!same.isEmpty()) {
             return in(member, same.stream());
         } else if (Trees.isItself(value)) {
             return Optional.of(new PoolSetters(graph).givenTo(member.className()));
@@ -215,17 +287,35 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
                             .map(Expression.class::cast)
                             .filter(each -> !Containers.isValue(body.type(each).name())));
         } else if (value instanceof Expression.New created) {
-            return DataSources.isPool(created.type()) ? Optional.empty() : arguments(body, created.arguments());
+            return ofNew(body, created);
         }
-        Optional<KnownField> field = body.field(value);
-        // A library's getter, such as getJdbcTemplate(), returns what its object was given.
-        boolean isOwnField = field.filter(known -> !(value instanceof Expression.Call)
-                        || graph.isApplication(known.in().type().qualifiedName()))
-                .isPresent();
-        if (isOwnField && body.syntax().variable(value).isEmpty()) {
-            return ofField(field.orElseThrow());
+        Optional<KnownField> field = ownField(body, value);
+        if (field.isPresent()) {
+            return ofField(field.get());
         }
         return value instanceof Expression.Call call ? ofCall(body, call) : ofVariable(use);
+    }
+
+    /** A library's getter, such as {@code getJdbcTemplate()}, returns what its object was given. */
+    private Optional<KnownField> ownField(TypedBody body, Expression value) {
+        if (Trees.isItself(value) || body.syntax().variable(value).isPresent()) {
+            return Optional.empty();
+        }
+        return body.field(value)
+                .filter(known -> !(value instanceof Expression.Call)
+                        || graph.isApplication(known.in().type().qualifiedName()));
+    }
+
+    private Optional<Stream<Mention>> ofNew(TypedBody body, Expression.New created) {
+        String type = graph.module().qualified(created.type(), body.member().in());
+        if (Beans.of(graph).isPool(type)) {
+            return Optional.empty();
+        }
+        // A subclass of a template may choose its pool itself. What other objects of it are given must not count.
+        Stream<Mention> own = graph.isApplication(type) && Beans.of(graph).isClient(type)
+                ? new PoolSetters(graph).givenTo(type).filter(each -> graph.parameter(each) < 0)
+                : Stream.empty();
+        return arguments(body, created.arguments()).map(each -> Stream.concat(each, own));
     }
 
     /** A container stands for each of its elements, and for the fallback in {@code orElse(other)}. */
@@ -239,18 +329,15 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
         if (DataSources.bypasses(body.owner(call), call.name())
                 || body.targets(call).stream().anyMatch(beans::makesNewPool)) {
             return Optional.empty();
+        } else if (Injections.of(graph).lookedUp(body, call).isPresent()) {
+            return Optional.of(Stream.empty());
         } else if (body.targets(call).stream()
                 .anyMatch(each -> !beans.contains(each) && new PoolSetters(graph).setsOnlyParameters(each))) {
             // One helper often builds the templates or factories of all pools, so its other callers must not count.
             return arguments(body, call.arguments());
         } else if (!body.targets(call).isEmpty()) {
-            return beans.results(targets(body, call));
-        } else if (!call.arguments().isEmpty()
-                && call.arguments().get(0) instanceof Expression.Text name
-                && looksUpBean(body, call, name.text().text())) {
-            return beans.named(name.text().text());
-        } else if (body.types().isStatic(call)
-                && (call.receiver().isPresent() || !call.arguments().isEmpty())) {
+            return BeanSources.of(graph).results(targets(body, call));
+        } else if (body.types().isStatic(call) && !isInherited(member, call)) {
             boolean fromUrl = DataSources.connects(call.name())
                     && call.arguments().stream()
                             .anyMatch(each -> Names.isTextType(body.type(each).name()));
@@ -262,16 +349,10 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
                         Stream.of(new Mention(member, body.receiver(call)))));
     }
 
-    private boolean looksUpBean(TypedBody body, Expression.Call call, String name) {
-        if (DataSources.looksUpBean(call.name())) {
-            return true;
-        }
-        // Spring fills an injected map with the beans under their names.
-        return call.name().equals("get")
-                && call.arguments().size() == 1
-                && Containers.isKeyed(body.owner(call))
-                && ProxyTracer.of(graph).isOnInjectedBean(body.member(), call)
-                && beans.isDeclared(name);
+    /** Whether a library's method may be one of this object, as {@code getJdbcTemplate()} is, and no static import. */
+    private boolean isInherited(Member caller, Expression.Call call) {
+        return call.receiver().isEmpty()
+                && (call.arguments().isEmpty() || Beans.of(graph).isClient(caller.className()));
     }
 
     List<Member> targets(TypedBody body, Expression.Call call) {
@@ -292,26 +373,25 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
         if (DataSources.holdsConnection(known.field().type())) {
             return Optional.empty();
         }
-        List<Mention> assigned = graph.module()
-                .shared(
-                        Assigned.class,
-                        known.in().file().path() + "#" + known.qualifiedName(),
-                        () -> new Assigned(assigned(known)))
-                .values();
-        return assigned.isEmpty()
-                ? beans.injected(
-                        known.in(),
-                        known.field().type(),
-                        known.field().name(),
-                        known.field().annotations())
-                : Optional.of(assigned.stream());
+        return Optional.of(assigned(known).stream());
     }
 
     private List<Mention> assigned(KnownField known) {
+        String key = known.in().file().path() + "#" + known.qualifiedName();
+        return graph.module()
+                .shared(Assigned.class, key, () -> new Assigned(findAssigned(known)))
+                .values();
+    }
+
+    private List<Mention> findAssigned(KnownField known) {
         Usages usages = new Usages(graph.module());
         List<Mention> values = new ArrayList<>();
         known.field().initializer().ifPresent(value -> values.add(new Mention(Member.of(known), value)));
         values.addAll(usages.writes(known));
+        StaticType type = new TypeScope(graph.module(), known.in()).resolve(known.field());
+        if (Beans.of(graph).isClient(type.content().name())) {
+            new GeneratedStores(graph, known).values().forEach(values::add);
+        }
         if (Containers.isContainer(known.field().type())
                 || SpringTransactions.takesPool(known.field().type())) {
             usages.accesses(known).flatMap(this::addedBy).forEach(values::add);
@@ -329,14 +409,7 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
         }
         Stream<Mention> assigned = Stream.concat(new Usages(graph.module()).definitions(use), added(use));
         int position = graph.parameter(use);
-        if (position < 0) {
-            return Optional.of(assigned);
-        }
-        Parameter parameter = member.method().parameters().get(position);
-        Optional<Stream<Mention>> given = graph.callers(member).isEmpty()
-                ? beans.injected(member.in(), parameter.type(), parameter.name(), beans.qualifiers(member, parameter))
-                : Optional.of(graph.arguments(member, position));
-        return given.map(each -> Stream.concat(each, assigned));
+        return Optional.of(position < 0 ? assigned : Stream.concat(graph.arguments(member, position), assigned));
     }
 
     /** Returns what the body puts into the container in a variable, or sets as the pool of its object. */
@@ -354,12 +427,12 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
                 .map(each -> new Mention(use.member(), each));
     }
 
-    private static Optional<Stream<Mention>> arguments(TypedBody body, List<Expression> arguments) {
+    private Optional<Stream<Mention>> arguments(TypedBody body, List<Expression> arguments) {
         return in(
                 body.member(),
                 arguments.stream()
                         .filter(each -> !body.type(each).isKnown()
-                                || DataSources.mayCarryPool(body.type(each).name())));
+                                || graph.module().hasSupertype(body.type(each).name(), DataSources::mayCarryPool)));
     }
 
     private static Optional<Stream<Mention>> in(Member member, Stream<Expression> values) {

@@ -1,11 +1,12 @@
 package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.Bean;
 import dev.fencing.code.execution.BeanMethods;
+import dev.fencing.code.execution.Beans;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Match;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
@@ -182,9 +183,8 @@ public final class SessionFactories {
         // Boot keeps its own factory beside one that is no default candidate.
         return (primary.isEmpty() ? all : primary)
                 .stream()
-                        .filter(bean -> bean.method().annotations().stream()
-                                .noneMatch(each -> Attribute.constants(each, "defaultCandidate")
-                                        .contains("false")));
+                        .filter(each ->
+                                Beans.of(graph).declaredBy(each).stream().allMatch(Bean::isDefaultCandidate));
     }
 
     private Stream<Factory> named(Scan scan) {

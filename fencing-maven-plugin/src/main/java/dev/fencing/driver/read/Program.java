@@ -148,6 +148,9 @@ public final class Program implements AutoCloseable {
             sources.configureNames(names.prefixes(), names::isInSchema);
             sources.disableOpenInView(this::disablesOpenInView);
             sources.configureRuntime(own.get(0).module().lacksRuntime());
+            sources.configureXmlPools(read.stream()
+                    .flatMap(each -> each.inputs().names().xmlPools().stream())
+                    .toList());
             sources.configureDynamicPools(read.stream()
                     .flatMap(each -> each.inputs().names().primaryPools().stream())
                     .toList());

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param boot whether there are settings of Spring Boot
  * @param disablesOpenInView whether {@code spring.jpa.open-in-view} is off in every profile
  * @param primaryPools the names that dynamic-datasource is given for its primary pool, if it has any settings
+ * @param xmlPools the names of the pools in Spring's XML files
  * @param prefixes the table prefixes of MyBatis-Plus in lower case; one is empty if some profile has none
  * @param quoted whether Hibernate quotes all names
  * @param hibernateSchema Hibernate's {@code default_schema}
@@ -41,6 +42,7 @@ public record NameSettings(
         boolean boot,
         boolean disablesOpenInView,
         Optional<List<String>> primaryPools,
+        List<String> xmlPools,
         List<String> prefixes,
         boolean quoted,
         Optional<String> hibernateSchema,
@@ -85,6 +87,7 @@ public record NameSettings(
                 matching(values, DYNAMIC + "(?:primary|datasource\\..*)").isEmpty()
                         ? Optional.empty()
                         : Optional.of(texts(values, DYNAMIC + "primary").toList()),
+                SpringXml.pools(ledger),
                 prefixes(values),
                 texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch("true"::equalsIgnoreCase),
                 only(texts(values, ".*hibernate\\.defaultschema")),

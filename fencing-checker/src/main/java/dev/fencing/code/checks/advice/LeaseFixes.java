@@ -35,8 +35,6 @@ public final class LeaseFixes {
     /** A fix names at most this many methods. The next check names the rest. */
     public static final int LISTED = 10;
 
-    static final String USE_POOL =
-            "In a job, use the application's own DataSource, and take each connection inside the job.";
     private static final String CARRY_COROUTINE =
             "Create the coroutine's dispatcher in the job, and wait for the coroutine: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
 
@@ -116,7 +114,7 @@ public final class LeaseFixes {
      */
     Fix handOver(ReportedPath route, List<PathStep> chain) {
         if (messages.isOnOtherPool(chain)) {
-            return Fix.of(USE_POOL);
+            return new PoolAdvice(graph).fix(chain);
         }
         Optional<PathStep> handOff = messages.handOff(chain);
         Optional<Member> async = chain.stream()

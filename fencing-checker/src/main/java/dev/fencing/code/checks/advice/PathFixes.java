@@ -106,7 +106,8 @@ public final class PathFixes {
             case NON_JOB, HANDLER -> Fix.shared(Names.capitalize(declare(route, chain)));
             // On its publisher's thread it could take no lease, and on another an exemption would let it write late.
             case EVENT -> Fix.NONE;
-            case UNCALLED -> messages.isOnOtherPool(chain) ? Fix.of(LeaseFixes.USE_POOL) : leases.startJob(route, "");
+            case UNCALLED ->
+                messages.isOnOtherPool(chain) ? new PoolAdvice(graph).fix(chain) : leases.startJob(route, "");
             case POSSIBLE, UNKNOWN -> ofUnknown(route, chain);
         };
     }

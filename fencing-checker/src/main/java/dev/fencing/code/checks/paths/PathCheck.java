@@ -25,6 +25,7 @@ import dev.fencing.code.paths.Reach;
 import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.paths.Remedies;
 import dev.fencing.code.paths.ReportedPath;
+import dev.fencing.code.paths.UnclearInjection;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Allowance;
@@ -274,9 +275,17 @@ public final class PathCheck {
         Finding finding = at.saying(
                         messages.message(route, chain(route), subject, entryPoints) + unused,
                         forOwnWorker(route).map(Fix::of).orElseGet(() -> fix(routes)))
-                .ofKind(unused.isEmpty() ? FaultKind.OTHER : FaultKind.UNUSED_CODE)
+                .ofKind(unused.isEmpty() ? faultKind(routes) : FaultKind.UNUSED_CODE)
                 .along(evidence);
         return routes.stream().anyMatch(this::needsOnlyAttribute) ? finding.fixedBy(FixKind.ADMIT_REQUESTS) : finding;
+    }
+
+    private FaultKind faultKind(List<ReportedPath> routes) {
+        boolean isOfInjection = routes.stream()
+                .allMatch(each -> each.start() == Start.JOB
+                        && !each.step().reach().table().hasEpochColumn()
+                        && UnclearInjection.on(graph, chain(each)).isPresent());
+        return isOfInjection ? FaultKind.UNCLEAR_INJECTION : FaultKind.OTHER;
     }
 
     /** Whether {@code requestsMayWrite} on the table would accept a path. */

@@ -50,7 +50,7 @@ public final class OtherModules {
 
     /** Whether a body, a mapper file or a caller that javac cannot read may show the code to be correct. */
     public boolean mayRefute(Finding finding, SourceFile file) {
-        if (mayBeOfRequests(finding)) {
+        if (mayBeOfRequests(finding) || finding.faultKind() == FaultKind.UNCLEAR_INJECTION) {
             return true;
         } else if (!usesOwnClaims()) {
             return false;

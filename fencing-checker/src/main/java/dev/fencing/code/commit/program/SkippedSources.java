@@ -55,6 +55,9 @@ public final class SkippedSources {
         // A reaper or a cancel relies on the worker's statements, although neither calls the other.
         if (OtherModules.needsPlugin(finding) || finding.faultKind() == FaultKind.OTHER_STATEMENT) {
             return true;
+        } else if (finding.faultKind() == FaultKind.UNCLEAR_INJECTION) {
+            // A skipped file may declare the bean that Spring prefers.
+            return true;
         }
         Span at = new Span(finding.start(), finding.start());
         return model.graph().positions(file).around(at).anyMatch(member -> mayRefute(finding, member));

@@ -1,0 +1,165 @@
+package dev.fencing.code.execution;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.DataSources;
+import dev.fencing.code.library.Match;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.mapping.Attribute;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Lists the beans that may be a pool or lead to one: those of bean methods, and components that extend a client. */
+public final class Beans {
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final BeanMethods methods;
+    private final Map<Member, Bean> byMethod = new LinkedHashMap<>();
+    private final List<Bean> all = new ArrayList<>();
+    private final List<Bean> pools;
+    private final Map<String, List<Bean>> byType = new HashMap<>();
+    private final Map<String, Boolean> isClient = new HashMap<>();
+
+    private Beans(CallGraph graph) {
+        this.graph = graph;
+        this.module = graph.module();
+        this.methods = BeanMethods.of(graph);
+        methods.all().forEach(each -> byMethod.put(each, ofMethod(each)));
+        all.addAll(byMethod.values());
+        module.allTypes()
+                .filter(in -> !in.isAbstract()
+                        && !in.isInterface()
+                        && Components.isDeclared(graph, in)
+                        && isClient(in.type().qualifiedName()))
+                .forEach(in -> all.add(ofComponent(in)));
+        // Beside a single pool, a wrapper leads to the same database. Beside several, a primary one has the leases.
+        boolean hasSeveral = all.stream().filter(each -> isPool(each.type())).count() > 1;
+        this.pools = all.stream()
+                .filter(each -> isPool(each.type()) || (hasSeveral && each.isPrimary() && isWrapper(each.type())))
+                .toList();
+    }
+
+    public static Beans of(CallGraph graph) {
+        return graph.module().shared(Beans.class, "", () -> new Beans(graph));
+    }
+
+    /** Returns the beans that may be in one application with a class. */
+    Stream<Bean> beside(Known in) {
+        return all.stream().filter(each -> module.runTogether(in, each.in()));
+    }
+
+    /** Returns those of them that may have a type. */
+    List<Bean> beside(Known in, String type) {
+        List<Bean> ofType = byType.computeIfAbsent(
+                type,
+                key -> all.stream()
+                        .filter(each -> hasType(each, type) != Match.NEVER)
+                        .toList());
+        return ofType.stream().filter(each -> module.runTogether(in, each.in())).toList();
+    }
+
+    public Optional<Bean> declaredBy(Member method) {
+        return Optional.ofNullable(byMethod.get(method));
+    }
+
+    public List<Bean> pools() {
+        return pools;
+    }
+
+    /** Whether the objects of a type are pools, and do not just pass on the connections of another one. */
+    public boolean isPool(String type) {
+        return DataSources.isPool(type) || (module.hasSupertype(type, DataSources::isPool) && !isWrapper(type));
+    }
+
+    /** Whether a type is, or extends, one of a library whose objects are a pool or may use one. */
+    public boolean isClient(String type) {
+        return isClient.computeIfAbsent(
+                type,
+                key -> module.hasSupertype(
+                        type,
+                        each -> DataSources.isClient(each) && module.type(each).isEmpty()));
+    }
+
+    /** Whether a bean has a type. Its object may be of a narrower one than its method declares. */
+    public Match hasType(Bean bean, String type) {
+        if (Names.simple(bean.type()).equals(Names.simple(type))) {
+            return Match.ALWAYS;
+        } else if (module.hasSupertype(type, DataSources::isPool) || DataSources.isWrapper(type)) {
+            if (!pools.contains(bean) || !isPool(type)) {
+                return Match.NEVER;
+            }
+            return Names.simple(type).equals(DataSources.POOL) || module.isSubtype(bean.type(), type)
+                    ? Match.ALWAYS
+                    : Match.MAYBE;
+        } else if (!isClient(type)) {
+            return Match.NEVER;
+        } else if (module.hasSupertype(bean.type(), each -> DataSources.provides(each, type))) {
+            return Match.ALWAYS;
+        }
+        return isClient(bean.type()) && (module.isSubtype(type, bean.type()) || DataSources.provides(type, bean.type()))
+                ? Match.MAYBE
+                : Match.NEVER;
+    }
+
+    private boolean isWrapper(String type) {
+        return module.hasSupertype(type, DataSources::isWrapper);
+    }
+
+    private Bean ofMethod(Member method) {
+        Known in = method.in();
+        String type = module.resultOf(method);
+        List<Qualifiers.Qualifier> qualifiers =
+                new ArrayList<>(new Qualifiers(graph).of(in, method.method().annotations()));
+        module.type(type).ifPresent(own -> qualifiers.addAll(qualifiersOf(own)));
+        return new Bean(
+                in,
+                Optional.of(method),
+                type,
+                Components.namesOf(module, method),
+                qualifiers,
+                graph.inheritedAnnotations(method).toList(),
+                methods.conditions(method),
+                module.type(type).flatMap(Beans::priority));
+    }
+
+    private Bean ofComponent(Known in) {
+        List<Annotation> annotations = in.type().annotations();
+        String name = annotations.stream()
+                .filter(each -> ThreadTransactions.declaresComponent(Names.simple(each.type())))
+                .flatMap(each -> module.strings(each, "value", in).stream())
+                .findFirst()
+                .orElse(DataSources.beanName(in.type().name()));
+        return new Bean(
+                in,
+                Optional.empty(),
+                in.type().qualifiedName(),
+                List.of(name),
+                qualifiersOf(in),
+                graph.withMetaAnnotations(in, annotations).toList(),
+                methods.conditions(Member.initializers(in)),
+                priority(in));
+    }
+
+    private List<Qualifiers.Qualifier> qualifiersOf(Known type) {
+        return new Qualifiers(graph).of(type, type.type().annotations());
+    }
+
+    private static Optional<Integer> priority(Known type) {
+        return type.type().annotations().stream()
+                .filter(each -> each.is("Priority"))
+                .flatMap(each -> Attribute.constants(each, "value").stream())
+                // One that cannot be read may be the highest.
+                .map(value -> value.matches("\\d{1,9}") ? Integer.parseInt(value) : BeanSelection.UNKNOWN_PRIORITY)
+                .findFirst();
+    }
+}
