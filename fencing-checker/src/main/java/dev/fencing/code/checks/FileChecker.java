@@ -12,6 +12,7 @@ import dev.fencing.code.checks.file.EvaluatedMember;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.checks.file.MethodWrites;
+import dev.fencing.code.checks.sql.ExecutedMessages;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.paths.UnexplainedCalls;
 import dev.fencing.code.queries.DeclaredSql;
@@ -71,6 +72,7 @@ public record FileChecker(
         if (evaluated.stream().noneMatch(member -> member.budget().isExhausted())) {
             program.proofs().model().sql().evaluated(file, bodiesWithinBudget(evaluated));
         }
+        ExecutedMessages.unmark(bodiesWithinBudget(evaluated));
         FileContext context = FileContext.of(program, file);
         FileFindings findings = context.findings();
         MemberChecker rules = new MemberChecker(program, context, sql);

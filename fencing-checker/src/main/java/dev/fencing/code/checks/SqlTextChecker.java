@@ -10,6 +10,7 @@ import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.CheckResult;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks one possible value of a SQL string, and records its findings and writes with their allowances. */
 final class SqlTextChecker {
@@ -113,8 +115,20 @@ final class SqlTextChecker {
 
     private static boolean isUpdate(MethodState body, SqlUse use) {
         return body.callsInOrder().stream()
-                .flatMap(call -> body.executedBy(call).stream())
-                .anyMatch(each -> each.use().equals(use) && each.outcome() != Operation.Outcome.ROWS);
+                .flatMap(call -> outcomes(body, call, use))
+                .anyMatch(outcome -> outcome != Operation.Outcome.ROWS);
+    }
+
+    private static Stream<Operation.Outcome> outcomes(MethodState body, Expression call, SqlUse use) {
+        // A reference such as jdbc::update records no execution, because its result is out of sight.
+        if (call instanceof Expression.Reference && call.span().equals(use.at())) {
+            return body.site(call).stream()
+                    .flatMap(site -> site.operations().stream())
+                    .flatMap(each -> each instanceof Operation.Runs runs ? Stream.of(runs.outcome()) : Stream.empty());
+        }
+        return body.executedBy(call).stream()
+                .filter(each -> each.use().equals(use))
+                .map(each -> each.outcome());
     }
 
     /** Reports a script that cannot be parsed. */

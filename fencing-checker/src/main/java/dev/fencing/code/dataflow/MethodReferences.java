@@ -18,6 +18,7 @@ import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.TextExpression;
@@ -71,15 +72,8 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         if (new InheritedWrites(body.module()).isCalled(body, call)) {
             new ImplicitWrites(body, evaluator).own(call);
         }
-        if (bound
-                && first.flatMap(Value.DeclaredText::textOf).isEmpty()
-                && body.syntax()
-                        .consumer(reference)
-                        .flatMap(Expression.Call::receiver)
-                        .isPresent()
-                && body.types().of(input).map(Names::isTextType).orElse(true)
-                && operations.stream().anyMatch(MethodReferences::runsFirst)) {
-            body.use(TextExpression.hole(reference.span().start()), reference.span(), true);
+        if (bound && operations.stream().anyMatch(MethodReferences::runsFirst)) {
+            run(reference, input, first.flatMap(Value.DeclaredText::textOf));
         }
         if (bound) {
             new GeneratedSetters(body, evaluator).check(call, referenced, List.of(first.orElseGet(Value::unknown)));
@@ -105,6 +99,21 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                                 reference,
                                 onInput ? first.orElse(target) : target,
                                 first.filter(any -> !onInput || any.isClaim())));
+    }
+
+    /** Records the SQL that a reference such as {@code jdbc::update} runs. */
+    private void run(Expression.Reference reference, Expression input, Optional<TextExpression> sql) {
+        if (sql.isPresent()) {
+            int before = body.uses().size();
+            body.use(sql.get(), reference.span(), true);
+            body.usesSince(before).forEach(SqlUse.Trait.CHECKED_ELSEWHERE::mark);
+        } else if (body.syntax()
+                        .consumer(reference)
+                        .flatMap(Expression.Call::receiver)
+                        .isPresent()
+                && body.types().of(input).map(Names::isTextType).orElse(true)) {
+            body.use(TextExpression.hole(reference.span().start()), reference.span(), true);
+        }
     }
 
     private Value invoke(Expression.Reference reference, Value receiver, Optional<Value> first) {

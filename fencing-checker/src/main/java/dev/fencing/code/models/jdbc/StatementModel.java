@@ -268,11 +268,12 @@ public final class StatementModel implements LibraryModel {
         return more == 1 || (more > 1 && !takesText(call, writes.entity(), true));
     }
 
-    /** No overload that takes values has a string as its second argument. */
+    /** An overload that takes values has a second argument, which is no string. */
     private boolean takesOnlyTexts(Expression.Call call) {
-        return call.arguments().size() > 1
-                && (call.arguments().get(1) instanceof Expression.Concatenation
-                        || body.types().hasType(call.arguments().get(1), TEXTS::contains));
+        return call.arguments().size() == 1
+                || (call.arguments().size() > 1
+                        && (call.arguments().get(1) instanceof Expression.Concatenation
+                                || body.types().hasType(call.arguments().get(1), TEXTS::contains)));
     }
 
     private boolean takesText(Expression.Call call, int at, boolean overloaded) {
