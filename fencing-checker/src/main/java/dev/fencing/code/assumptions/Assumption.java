@@ -37,7 +37,7 @@ public record Assumption(String path, Span at, Span scope, List<Premise> premise
     public Optional<String> problem(LocalDate today) {
         if (premises.isEmpty()) {
             return Optional.of("The assumption names no premise. Name the one that the finding has printed.");
-        } else if (reason.isBlank()) {
+        } else if (!AllowanceTerms.isReason(reason)) {
             return Optional.of("The assumption has no reason. State why it is true.");
         }
         try {

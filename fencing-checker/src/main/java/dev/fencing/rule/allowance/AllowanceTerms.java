@@ -50,12 +50,19 @@ public record AllowanceTerms(List<TableName> tables, String reason, Optional<Str
                 return Optional.of(new Defect(Defect.Kind.UNDECLARED_TABLE, table.toString()));
             }
         }
-        if (reason.isBlank()) {
+        if (!isReason(reason)) {
             return Optional.of(new Defect(Defect.Kind.NO_REASON, ""));
         }
         return until.flatMap(AllowanceTerms::parseDate)
                 .filter(day -> day.isBefore(today))
                 .map(day -> new Defect(Defect.Kind.EXPIRED, day.toString()));
+    }
+
+    /**
+     * Whether a text says anything. The placeholders of the printed fixes, {@code <reason>} and an ellipsis, do not.
+     */
+    public static boolean isReason(String text) {
+        return text.replace("<reason>", "").codePoints().anyMatch(Character::isLetterOrDigit);
     }
 
     public boolean covers(TableName table) {

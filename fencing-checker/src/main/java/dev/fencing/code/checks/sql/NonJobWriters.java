@@ -20,6 +20,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.allowance.AllowanceTerms;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -106,7 +107,7 @@ public record NonJobWriters(ProgramIndex module) {
         if (tables.isEmpty()) {
             return Optional.of(invalid(annotation, "names no table", "List the fenced tables that it writes."));
         }
-        if (reason(in, annotation).isEmpty()) {
+        if (!AllowanceTerms.isReason(reason(in, annotation))) {
             return Optional.of(invalid(annotation, "has no reason", "Say in the reason who writes these tables."));
         }
         return tables.stream()
