@@ -3,6 +3,7 @@ package dev.fencing.code;
 import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.commit.program.OpenInView;
 import dev.fencing.code.commit.program.OtherModules;
+import dev.fencing.code.declarations.AbsentTables;
 import dev.fencing.code.execution.RuntimePresence;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Libraries;
@@ -66,6 +67,7 @@ public final class ConfiguredModule {
         OpenInView.of(module.index()).applyTo(copy);
         DynamicPools.of(module.index()).applyTo(copy);
         RuntimePresence.of(module.index()).applyTo(copy);
+        AbsentTables.of(module.index()).applyTo(copy);
         return new Module(copy);
     }
 

@@ -76,8 +76,6 @@ final class GradleBuild {
                 .flatMap(Function.identity())
                 .findFirst()
                 .orElseThrow();
-        boolean lacksRuntime = !dependencies(projects).hasRuntime()
-                && projects.stream().allMatch(each -> each.unresolved().isEmpty());
         return projects.stream()
                 .map(project -> new ModuleConfig(
                         project.name(),
@@ -89,7 +87,8 @@ final class GradleBuild {
                                 ? Role.CHECKED
                                 : Role.LEFT_OUT,
                         false,
-                        lacksRuntime))
+                        project.unresolved().isEmpty()
+                                && !dependencies(List.of(project)).hasRuntime()))
                 .toList();
     }
 

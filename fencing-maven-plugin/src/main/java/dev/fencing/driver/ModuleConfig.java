@@ -10,7 +10,7 @@ import java.util.Set;
  * @param uses the names of the modules that its main code depends on, directly or not
  * @param usesInTests the names of the modules that only its tests depend on
  * @param lacksModules whether the build may have further modules, which this run does not even read
- * @param lacksRuntime whether the whole build is selected, and none of its modules has the runtime outside its tests
+ * @param lacksRuntime whether all its dependencies are known, and only its tests, if anything, have the runtime
  */
 public record ModuleConfig(
         String name,

@@ -337,7 +337,6 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 allowEmpty || layout.isAggregator() || (everywhere && !project.equals(session.getTopLevelProject())),
                 controls(role),
                 FrontEnd.MAVEN);
-        boolean lacksModules = !searchModules || reactor.lacksModules();
         return new ModuleConfig(
                 Reactor.name(project),
                 config,
@@ -345,8 +344,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 used.inMainCode(),
                 used.onlyInTests(),
                 role,
-                lacksModules,
-                !lacksModules && places(project).lacksRuntime());
+                !searchModules || reactor.lacksModules(),
+                places(project).lacksRuntime());
     }
 
     /** Only a module that is checked fails for a wrong severity. */

@@ -86,21 +86,14 @@ record DeclaringPlaces(
                 List.copyOf(drivers));
     }
 
-    /** Whether all modules are selected, and none has the runtime outside its tests, in any profile. */
+    /** Whether the project lacks the runtime outside its tests, in the active profiles. */
     boolean lacksRuntime() {
-        Map<Reactor, Boolean> known = SessionState.of(session, "runtime", ConcurrentHashMap::new);
-        return known.computeIfAbsent(reactor, key -> isRuntimeMissing());
-    }
-
-    private boolean isRuntimeMissing() {
-        List<MavenProject> all = reactor.modules();
-        return project.getFile() != null
-                && session.getProjects().containsAll(all)
-                && !ModuleDependencies.collect(all, module -> List.of()).hasRuntime()
-                && all.stream()
-                        .map(this::resolve)
-                        .allMatch(result -> result.getCollectionErrors().isEmpty()
-                                && !new Dependencies(List.of(), libraries(result.getDependencies())).hasRuntime());
+        if (project.getFile() == null) {
+            return false;
+        }
+        DependencyResolutionResult result = resolve(project);
+        return result.getCollectionErrors().isEmpty()
+                && !new Dependencies(List.of(), libraries(result.getDependencies())).hasRuntime();
     }
 
     /** Returns the libraries on a module's class path. */

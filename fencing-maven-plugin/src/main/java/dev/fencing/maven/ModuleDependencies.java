@@ -34,7 +34,8 @@ public final class ModuleDependencies {
         return own.hasDriver() ? own : collect(all, resolver);
     }
 
-    static Dependencies collect(Collection<MavenProject> modules, Function<MavenProject, List<Library>> resolver) {
+    private static Dependencies collect(
+            Collection<MavenProject> modules, Function<MavenProject, List<Library>> resolver) {
         return new Dependencies(
                 modules.stream()
                         // The effective POM does not inherit the inactive profiles of its parents.

@@ -13,6 +13,7 @@ import dev.fencing.code.checks.jobs.JobEffects;
 import dev.fencing.code.checks.jobs.UnleasedJobs;
 import dev.fencing.code.counters.CounterCheck;
 import dev.fencing.code.counters.SharedCounters;
+import dev.fencing.code.declarations.AbsentTables;
 import dev.fencing.code.declarations.FencedWriteTables;
 import dev.fencing.code.declarations.MappedTables;
 import dev.fencing.code.declarations.TableDeclarations;
@@ -358,9 +359,18 @@ public final class JavaSources {
         new XmlPools(Set.copyOf(names)).applyTo(index());
     }
 
-    /** Tells the analysis whether the build is known to lack the runtime. */
-    public void configureRuntime(boolean isMissing) {
-        new RuntimePresence(isMissing).applyTo(index());
+    /** Tells the analysis, for the path of a source, which application has that source but not the runtime. */
+    public void configureRuntime(Function<String, Optional<String>> lacking) {
+        new RuntimePresence(lacking).applyTo(index());
+    }
+
+    /** Tells the analysis which tables the migrations and texts of the build lack, and the repair for each. */
+    public void configureAbsentTables(Function<TableName, Optional<String>> repair) {
+        new AbsentTables(repair).applyTo(index());
+    }
+
+    public boolean isBootApplication() {
+        return RuntimePresence.isApplication(index());
     }
 
     /** Returns the warnings about declarations on classes whose own table is not certain. */

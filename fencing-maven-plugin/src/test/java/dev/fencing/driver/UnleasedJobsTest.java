@@ -78,6 +78,63 @@ final class UnleasedJobsTest {
         assertThat(check(true).sites()).extracting(each -> each.site().status()).containsExactly(Status.FENCED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Depot, true, 1", "Shop, true, 1", "Depot, false, 0"})
+    void eachApplicationOfAJobNeedsTheRuntimeItself(String secondClass, boolean hasJob, int errors) throws IOException {
+        Files.createDirectories(folder.resolve("jobs"));
+        for (String file : List.of("Store.java", "Purge.java")) {
+            Files.move(folder.resolve(file), folder.resolve("jobs").resolve(file));
+        }
+        write("jobs/Settings", "@EnableAutoConfiguration class Settings {}");
+        write("shop/Shop", "@SpringBootApplication class Shop {}");
+        // Applications with classes of one name are checked apart.
+        write("store/" + secondClass, "@SpringBootApplication class " + secondClass + " {}");
+        List<ModuleConfig> modules = List.of(
+                module("jobs", Set.of(), true),
+                module("shop", Set.of("jobs"), false),
+                module("store", hasJob ? Set.of("jobs") : Set.of(), true));
+
+        Report report = BuildRun.of(modules, line -> {}).report("jobs");
+
+        assertThat(report.errors()).isEqualTo(errors);
+        assertThat(report.findings())
+                .allSatisfy(each -> assertThat(each.finding().message()).contains("the application store lacks"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            extends org.flywaydb.core.api.migration.BaseJavaMigration | purge.run();        | 0
+            extends org.flywaydb.core.api.migration.BaseJavaMigration | store.purge();      | 1
+            implements liquibase.change.custom.CustomTaskChange       | store.purge();      | 1
+            implements JavaMigration                                  | store.purge();      | 0
+            """)
+    void aMigrationHasNoProxy(String supertype, String call, int errors) throws IOException {
+        String job = call.startsWith("store")
+                ? "@FencedJob(value = \"trim\", transactions = FencedJob.Transactions.EACH)"
+                : "";
+        String migration = "@Service class Trim " + supertype + " { Purge purge; Store store; " + job
+                + " public void migrate() { " + call + " } }";
+        write("JavaMigration", "interface JavaMigration {}");
+        write("Trim", migration);
+        assertThat(check(false).errors()).isEqualTo(errors);
+
+        if (errors > 0) {
+            assertThat(check(false).findings())
+                    .anySatisfy(each -> assertThat(each.finding().fix().text())
+                            .contains("annotate Trim with @UnfencedWriteAllowed"));
+            write(
+                    "Trim",
+                    "@UnfencedWriteAllowed(tables = \"parcel\", reason = \"no worker runs\") "
+                            + migration.replace(job, ""));
+            assertThat(check(false).findings()).isEmpty();
+        }
+    }
+
+    private ModuleConfig module(String name, Set<String> uses, boolean lacksRuntime) {
+        CheckConfig config = CheckConfig.in(folder).withSources(name);
+        return new ModuleConfig(name, config, "", uses, Set.of(), Role.CHECKED, false, lacksRuntime);
+    }
+
     private Report check(boolean lacksRuntime) {
         CheckConfig config = CheckConfig.in(folder).withSources(".");
         ModuleConfig module =
@@ -86,6 +143,7 @@ final class UnleasedJobsTest {
     }
 
     private void write(String name, String code) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
         Files.writeString(
                 folder.resolve(name + ".java"),
                 "import dev.fencing.annotations.*; import org.springframework.jdbc.core.JdbcTemplate;\n" + code);

@@ -25,6 +25,7 @@ import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reports the annotations that look like protection, but give none. */
 record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWrites writes) {
@@ -40,12 +41,11 @@ record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWr
         // Only the migrations and the other modules show whether a naming strategy explains the difference.
         if (View.of(module) == View.WHOLE_BUILD) {
             new Budget().attempt(() -> bodies.forEach(body -> checkMappedNames(body, findings)));
-            for (Known type : Known.in(file)) {
-                MappedTables.mistakeOf(module, type)
-                        .ifPresent(mistake -> findings.put(
-                                new Problem(Rule.IneffectiveDeclaration, mistake.at(), mistake.message(), mistake.fix())
-                                        .in(file)));
-            }
+            Stream.concat(
+                            Known.in(file).stream().flatMap(type -> MappedTables.mistakeOf(module, type).stream()),
+                            TableDeclarations.ofAbsentTables(module, file))
+                    .map(each -> new Problem(Rule.IneffectiveDeclaration, each.at(), each.message(), each.fix()))
+                    .forEach(problem -> findings.put(problem.in(file)));
         }
     }
 

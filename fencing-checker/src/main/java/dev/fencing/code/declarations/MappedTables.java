@@ -98,7 +98,7 @@ public final class MappedTables {
                 .toList();
     }
 
-    private static boolean isStored(ProgramIndex module, Known type) {
+    static boolean isStored(ProgramIndex module, Known type) {
         String name = type.type().qualifiedName();
         return Entities.of(module).of(name).isPresent()
                 || module.mentions().filesWith(type.type().name()).stream()

@@ -1,7 +1,9 @@
 package dev.fencing.code.declarations;
 
+import dev.fencing.code.declarations.MappedTables.Mistake;
 import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.mapping.ClassMappings;
+import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.mapping.EntityTables;
 import dev.fencing.code.mapping.PrimaryNames;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -36,6 +38,9 @@ import java.util.stream.Stream;
  * The tables that the annotations of a module declare: on its classes and packages, whatever the order of its files.
  */
 public final class TableDeclarations {
+
+    /** A declaration, and the class or package that has it. */
+    private record Site(Annotation annotation, Known in) {}
 
     private final ProgramIndex module;
     private final List<FencedTable> fenced = new ArrayList<>();
@@ -81,12 +86,43 @@ public final class TableDeclarations {
 
     /** Returns the declarations in a file that have {@code requestsMayWrite}, although their fence rules that out. */
     public static Stream<Annotation> withInvalidRequestsMayWrite(ProgramIndex module, SourceFile file) {
-        ClassMappings mapping = new ClassMappings(module);
-        return Stream.concat(
-                        mapping.declarations(file.packageAnnotations(), new Known(file, packageOf(file))),
-                        Known.in(file).stream()
-                                .flatMap(in -> mapping.declarations(in.type().annotations(), in)))
+        return inFile(module, file)
+                .map(Site::annotation)
                 .filter(each -> admitsRequests(each) && !isConstant(each, "fence", "TRANSACTION"));
+    }
+
+    /** Returns the declarations in a file whose table does not exist. That of an entity has a check of its own. */
+    public static Stream<Mistake> ofAbsentTables(ProgramIndex module, SourceFile file) {
+        ClassMappings mapping = new ClassMappings(module);
+        return inFile(module, file)
+                .filter(site -> MappedTables.mistakeOf(module, site.in()).isEmpty())
+                .flatMap(site -> mapping
+                        .text(site.annotation(), "value", site.in())
+                        .or(() -> ownName(module, site.in()))
+                        .flatMap(TableName::parse)
+                        .flatMap(table -> AbsentTables.of(module)
+                                .mistakeOf(module, table, site.annotation().span()))
+                        .stream());
+    }
+
+    /**
+     * The table of an entity or of its superclass depends on a naming strategy, and that of any other class does not.
+     */
+    private static Optional<String> ownName(ProgramIndex module, Known in) {
+        return MappedTables.isStored(module, in)
+                        || !Entities.of(module).below(in.type().qualifiedName()).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PrimaryNames(new ClassMappings(module)).provisional(in));
+    }
+
+    private static Stream<Site> inFile(ProgramIndex module, SourceFile file) {
+        ClassMappings mapping = new ClassMappings(module);
+        Known around = new Known(file, packageOf(file));
+        return Stream.concat(
+                mapping.declarations(file.packageAnnotations(), around).map(each -> new Site(each, around)),
+                Known.in(file).stream()
+                        .flatMap(in -> mapping.declarations(in.type().annotations(), in)
+                                .map(each -> new Site(each, in))));
     }
 
     private static TableDeclarations read(ProgramIndex module, Set<String> namesakes) {

@@ -1,6 +1,7 @@
 package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
@@ -29,6 +30,7 @@ public record FencedJobMethods(CallGraph graph) {
      */
     public boolean canBeProxied(Member member) {
         return !isLifecycleCallback(member)
+                && !isOfMigration(member)
                 && !SpringPresence.of(graph).isAbsent(member)
                 && (!member.method().isFinal()
                         || Trees.hasAnnotation(member.method().annotations(), "Override")
@@ -45,6 +47,15 @@ public record FencedJobMethods(CallGraph graph) {
     /** Whether Spring calls the method on the bean itself, when it creates or destroys the bean. */
     public boolean isLifecycleCallback(Member member) {
         return graph.methodAnnotations(member).anyMatch(ThreadTransactions::isLifecycleCallback);
+    }
+
+    /** Whether the member is in a Java migration, which its tool creates and gives a connection of its own. */
+    public boolean isOfMigration(Member member) {
+        return graph.module()
+                .hasSupertype(
+                        member.className(),
+                        type -> LibraryTypes.isMigration(type)
+                                && graph.module().type(type).isEmpty());
     }
 
     private Optional<Annotation> own(Member member) {

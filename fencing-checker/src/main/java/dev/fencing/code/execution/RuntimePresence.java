@@ -4,9 +4,15 @@ import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import java.util.Optional;
+import java.util.function.Function;
 
-/** Whether the build knows that none of its modules has the runtime outside its tests. */
-public record RuntimePresence(boolean isMissing) {
+/**
+ * What the build knows about the applications that lack the runtime.
+ *
+ * @param lacking for the path of a source, returns the name of such an application that contains it
+ */
+public record RuntimePresence(Function<String, Optional<String>> lacking) {
 
     /** Sets it for a program, before that is checked. The first call decides. */
     public void applyTo(ProgramIndex module) {
@@ -14,15 +20,18 @@ public record RuntimePresence(boolean isMissing) {
     }
 
     public static RuntimePresence of(ProgramIndex module) {
-        return module.shared(RuntimePresence.class, "", () -> new RuntimePresence(false));
+        return module.shared(RuntimePresence.class, "", () -> new RuntimePresence(path -> Optional.empty()));
     }
 
-    /** The job of a library gets the runtime from an application in another build. */
-    public boolean isMissingFor(ProgramIndex module, Member job) {
-        return isMissing
-                && module.allTypes()
-                        .filter(in -> module.runTogether(in, job.in()))
-                        .flatMap(in -> in.type().annotations().stream())
-                        .anyMatch(each -> Frameworks.startsBoot(Names.simple(each.type())));
+    /** Whether a program is a Spring Boot application. A library gets the runtime from one in another build. */
+    public static boolean isApplication(ProgramIndex module) {
+        return module.allTypes()
+                .flatMap(in -> in.type().annotations().stream())
+                .anyMatch(each -> Frameworks.startsBoot(Names.simple(each.type())));
+    }
+
+    /** Returns the name of an application in which a job would take no lease. */
+    public Optional<String> missingFor(Member job) {
+        return lacking.apply(job.in().file().path());
     }
 }

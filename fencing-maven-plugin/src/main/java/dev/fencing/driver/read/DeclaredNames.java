@@ -3,6 +3,7 @@ package dev.fencing.driver.read;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.driver.Misspellings;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.names.RealNames;
@@ -17,7 +18,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -152,6 +155,29 @@ public final class DeclaredNames {
                         .anyMatch(name -> isCreated(name)
                                 || (mapped.get().contains(name)
                                         && words().stream().noneMatch(word -> word.contains(name) && isCreated(word))));
+    }
+
+    /**
+     * Returns the fix for a declared table that no migration creates and no input names. That shows a mistake only if
+     * the whole build is read, and its migrations create other tables.
+     */
+    Optional<String> repairIfAbsent(TableName table) {
+        if (words().contains(table.name()) || !modules.stream().allMatch(LoadedModule::isOfWholeBuild)) {
+            return Optional.empty();
+        }
+        boolean isNamed = inputs().anyMatch(each ->
+                TableMentions.unseen(List.of(table), each.texts()).isEmpty());
+        if (isNamed) {
+            return Optional.empty();
+        }
+        Set<String> others = created(words(), Inputs::histories).stream()
+                .map(other -> other.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Misspellings.nearest(table.name(), others)
+                        .map(near -> "Correct its name. The closest one in the migrations is " + near + ".")
+                        .orElse("Correct its name, or add the migration that creates it."));
     }
 
     /** The applications of a build may differ. A module without settings runs with those of another. */

@@ -104,8 +104,19 @@ public final class LoadedModule {
                 frontEnd.name(Option.CLAIM_TABLES), config().claimTables());
     }
 
+    /** Whether all its inputs are read, and its build has no module or file that this run does not know. */
+    boolean isOfWholeBuild() {
+        return inputs.unread().isEmpty()
+                && !module.lacksModules()
+                && (config().complete() || config().frontEnd() != FrontEnd.COMMAND_LINE);
+    }
+
     boolean mayDeclareTables() {
         return mentions("FencedTable") || mentions("ClaimTable");
+    }
+
+    boolean mayStartBoot() {
+        return mentions("SpringBootApplication") || mentions("EnableAutoConfiguration");
     }
 
     boolean hasMainMethod() {

@@ -65,6 +65,11 @@ final class ModuleRelations {
         return first.isEmpty() || second.isEmpty() || !Collections.disjoint(first, second);
     }
 
+    /** Whether a module may run with only its own dependencies, and not just as a part of another. */
+    boolean isDeployed(LoadedModule module) {
+        return !servesTests(module) && (withUsers(module).size() == 1 || module.hasMainMethod());
+    }
+
     private Set<LoadedModule> applications(LoadedModule module) {
         return applications.computeIfAbsent(module, key -> {
             Set<LoadedModule> outermost = withUsers(module).stream()

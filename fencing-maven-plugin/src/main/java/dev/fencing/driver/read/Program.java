@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -147,10 +148,11 @@ public final class Program implements AutoCloseable {
                     trees);
             sources.configureNames(names.prefixes(), names::isInSchema);
             sources.disableOpenInView(this::disablesOpenInView);
-            sources.configureRuntime(own.get(0).module().lacksRuntime());
             sources.configureXmlPools(read.stream()
                     .flatMap(each -> each.inputs().names().xmlPools().stream())
                     .toList());
+            sources.configureRuntime(this::applicationWithoutRuntime);
+            sources.configureAbsentTables(names::repairIfAbsent);
             sources.configureDynamicPools(read.stream()
                     .flatMap(each -> each.inputs().names().primaryPools().stream())
                     .toList());
@@ -192,6 +194,18 @@ public final class Program implements AutoCloseable {
             }
         }
         return false;
+    }
+
+    /** The application may be judged in another program, so this one need not have read it. */
+    private Optional<String> applicationWithoutRuntime(String file) {
+        return Stream.ofNullable(moduleOfFile.get(file))
+                .flatMap(home -> relations.withUsers(home).stream())
+                .filter(user -> user.module().lacksRuntime() && relations.isDeployed(user))
+                // Parsing a module is slow, so its text is searched first.
+                .filter(user -> relations.withUsed(user).stream().anyMatch(LoadedModule::mayStartBoot))
+                .filter(user -> sourcesOf(user).isBootApplication())
+                .map(LoadedModule::name)
+                .findFirst();
     }
 
     private JavaSources sourcesOf(LoadedModule user) {

@@ -37,6 +37,8 @@ public final class OrmMessages {
     public static String allowProxy(Member member, CallGraph graph) {
         if (SpringPresence.of(graph).isAbsent(member)) {
             return JobAdvice.WITHOUT_SPRING;
+        } else if (new FencedJobMethods(graph).isOfMigration(member)) {
+            return MigrationAdvice.REMOVE_JOB;
         }
         return new FencedJobMethods(graph).isLifecycleCallback(member)
                 ? "To run a job at startup, use a @FencedJob method with "

@@ -4,6 +4,7 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.EntryPoints;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.NamedMethods;
@@ -70,6 +71,9 @@ public final class PathFixes {
     private Fix remedy(List<ReportedPath> routes, List<PathStep> chain) {
         ReportedPath route = routes.get(0);
         Member first = route.first().member();
+        if (new FencedJobMethods(graph).isOfMigration(first)) {
+            return Fix.of(MigrationAdvice.allow(first, route.step().reach().table()));
+        }
         Optional<Fix> ofHandlers = leases.forHandlers(route);
         if (ofHandlers.isPresent()) {
             return ofHandlers.get();

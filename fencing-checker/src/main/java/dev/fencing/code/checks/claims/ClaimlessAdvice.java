@@ -3,6 +3,7 @@ package dev.fencing.code.checks.claims;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.advice.JobAdvice;
+import dev.fencing.code.checks.advice.MigrationAdvice;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.execution.FencedJobMethods;
@@ -10,7 +11,6 @@ import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.Deliveries;
 import dev.fencing.code.library.JavaTime;
-import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
@@ -58,8 +58,8 @@ final class ClaimlessAdvice {
         if (table.isPresent()
                 && OF_STATEMENTS.contains(finding.rule())
                 && finding.paths().isEmpty()
-                && isOfMigration(member)) {
-            return Optional.of(finding.saying(finding.message(), forMigration(member, table.get()))
+                && new FencedJobMethods(graph).isOfMigration(member)) {
+            return Optional.of(finding.saying(finding.message(), MigrationAdvice.allow(member, table.get()))
                     .fixedBy(FixKind.ALLOW_WRITE));
         }
         boolean isOfPredicate = finding.table().isEmpty()
@@ -79,17 +79,6 @@ final class ClaimlessAdvice {
                             .fixedBy(FixKind.GET_CLAIM));
         }
         return Optional.empty();
-    }
-
-    private boolean isOfMigration(Member member) {
-        return graph.module().hasSupertype(member.className(), LibraryTypes::isMigration);
-    }
-
-    private static String forMigration(Member member, FencedTable table) {
-        return "A migration has no fencing token, and must leave " + table.epochColumn()
-                + " unchanged. Stop the workers that write " + table.name()
-                + " while it runs, and annotate " + member.in().type().name() + " with @UnfencedWriteAllowed(tables = "
-                + PathMessages.language(member).array("\"" + table.name() + "\"") + ", reason = \"…\").";
     }
 
     private Optional<Fix> sourceOfEpoch(Finding finding, Member member) {

@@ -146,18 +146,21 @@ public final class JobStartCheck {
     }
 
     private void checkRuntime(Member job, FileFindings findings) {
-        if (!job.hasBody()
-                || !jobs.isJob(job)
-                || !RuntimePresence.of(graph.module()).isMissingFor(graph.module(), job)) {
-            return;
+        if (job.hasBody() && jobs.isJob(job)) {
+            RuntimePresence.of(graph.module())
+                    .missingFor(job)
+                    .ifPresent(application -> reportMissingRuntime(job, application, findings));
         }
+    }
+
+    private void reportMissingRuntime(Member job, String application, FileFindings findings) {
         Span at = jobs.annotation(job)
                 .filter(job.method().annotations()::contains)
                 .map(Annotation::span)
                 .orElse(job.method().span());
-        String message = "The @FencedJob " + PathMessages.name(job)
-                + " takes no lease, because no module has the runtime outside its tests.";
-        String fix = "Add the dependency dev.fencing:fencing-runtime-core to the application.";
+        String message = "The @FencedJob " + PathMessages.name(job) + " takes no lease, because the application "
+                + application + " lacks the runtime outside its tests.";
+        String fix = "Add the dependency dev.fencing:fencing-runtime-core to that application.";
         findings.put(
                 new Problem(Rule.UnfencedWrite, at, message, fix).in(job.in().file()));
         UnleasedJobs.of(graph.module()).add(job, job, at, Rule.UnfencedWrite);

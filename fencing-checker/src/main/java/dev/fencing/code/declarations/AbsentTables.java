@@ -1,0 +1,37 @@
+package dev.fencing.code.declarations;
+
+import dev.fencing.code.declarations.MappedTables.Mistake;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Span;
+import dev.fencing.table.TableName;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Finds the declarations of tables that do not exist, such as one with a misspelt name.
+ *
+ * @param repair returns the fix for a table that the build neither creates nor names, although it creates others
+ */
+public record AbsentTables(Function<TableName, Optional<String>> repair) {
+
+    /** Sets it for a program, before that is checked. The first call decides. */
+    public void applyTo(ProgramIndex module) {
+        module.shared(AbsentTables.class, "", () -> this);
+    }
+
+    public static AbsentTables of(ProgramIndex module) {
+        return module.shared(AbsentTables.class, "", () -> new AbsentTables(table -> Optional.empty()));
+    }
+
+    /** Judges the declaration of a table. Hibernate may create a table that a class maps. */
+    public Optional<Mistake> mistakeOf(ProgramIndex module, TableName table, Span at) {
+        return repair.apply(table)
+                .filter(fix -> MappedTables.in(module)
+                        .noneMatch(mapped -> mapped.name().equals(table.name())))
+                .map(fix -> new Mistake(
+                        at,
+                        "Nothing in the build creates, maps or names the table " + table
+                                + ", so this declaration protects nothing.",
+                        fix));
+    }
+}
