@@ -245,7 +245,7 @@ public record BeanSelection(CallGraph graph, Beans beans) {
     private Match fits(Bean bean, InjectionPoint point) {
         List<Qualifier> asked = qualifiers(point);
         // @Resource fetches a bean by its name, whether or not that is a candidate.
-        boolean isCandidate = asked.isEmpty() && isUnderstood(point)
+        boolean isCandidate = (asked.isEmpty() && isUnderstood(point))
                 ? bean.isDefaultCandidate()
                 : bean.isAutowireCandidate() || Names.hasAnnotation(point.annotations(), DataSources::injectsByName);
         List<Match> matches = Stream.concat(
