@@ -11,6 +11,7 @@ import dev.fencing.driver.complete.MissingEpochColumns;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.DeclaredNames;
 import dev.fencing.driver.read.NamedCounters;
+import dev.fencing.driver.read.SequenceEpochs;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.ObservedWrites;
 import dev.fencing.report.Counted;
@@ -118,7 +119,7 @@ public final class DatabaseRun {
                 new Overrides(config.controls().severities(), Map.of()),
                 status(live.intactGuards()),
                 false);
-        return Report.of(result, live.texts(), coverage);
+        return Report.of(new SequenceEpochs(build.checked(), declarations).accept(result), live.texts(), coverage);
     }
 
     private static GuardStatus status(List<LiveGuards> tables) {

@@ -2,6 +2,7 @@ package dev.fencing.driver.find;
 
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.Program;
+import dev.fencing.driver.read.SequenceEpochs;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -32,6 +33,7 @@ record FindingStages(
         Set<Finding> followed,
         IndirectCheck indirect,
         KotlinFindings kotlin,
+        SequenceEpochs sequences,
         Function<LoadedModule, KotlinComments> comments,
         BiFunction<LoadedModule, CheckResult, CheckResult> history) {
 
@@ -46,6 +48,7 @@ record FindingStages(
                 history,
                 // From here on, a result has all findings of one module.
                 this::addFindingsOfOtherFiles,
+                (module, result) -> sequences.accept(result),
                 // Report each write once, where code runs it.
                 this::dropFollowedStatements,
                 this::followKeysAndTriggers,

@@ -4,6 +4,7 @@ import dev.fencing.driver.Progress;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.Program;
+import dev.fencing.driver.read.SequenceEpochs;
 import dev.fencing.guard.ScriptedGuard;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.config.Setting;
@@ -279,6 +280,7 @@ public final class ProgramCheck {
                 java.followed(),
                 indirect,
                 kotlin,
+                new SequenceEpochs(group, declarations),
                 module -> new KotlinComments(
                         module, strings -> sources.checkLookedUp(strings, declarations, ofCode, today)),
                 (module, result) -> migrations(module, checker).inHistory(result));
