@@ -300,8 +300,18 @@ final class Compilation implements TaskListener {
     }
 
     Severity severity(Finding finding, VisitorState state) {
-        boolean isInDoubt = (others.isPresent() || skipped.isPresent()) && NEED_WHOLE_BUILD.contains(finding.rule());
+        boolean isInDoubt = NEED_WHOLE_BUILD.contains(finding.rule())
+                && (others.isPresent() || skipped.isPresent() || reliesOnMapperFile(finding));
         return ConfiguredChecks.of(state).severity(finding, isInDoubt ? Severity.WARNING : finding.defaultSeverity());
+    }
+
+    /** Even in a build of one module, the claim check may be in a file that javac does not read. */
+    private boolean reliesOnMapperFile(Finding finding) {
+        return checker.isPresent()
+                && attributed.values().stream()
+                        .filter(file -> file.path().equals(finding.path()))
+                        .anyMatch(file ->
+                                ConfiguredModule.otherModules(checker.get()).reliesOnUnseenCode(finding, file));
     }
 
     /** Returns the findings that are neither left to the plugin nor in the baseline. */

@@ -61,6 +61,22 @@ public final class OtherModules {
         return model.graph().positions(file).around(at).anyMatch(member -> mayRefute(finding, member));
     }
 
+    /**
+     * Whether each worker that reaches a finding calls code that javac cannot read, such as a mapper file's statement.
+     */
+    public boolean reliesOnUnseenCode(Finding finding, SourceFile file) {
+        if (tables.claims().isEmpty()) {
+            return false;
+        }
+        List<Member> starts = model.graph()
+                .positions(file)
+                .around(new Span(finding.start(), finding.start()))
+                .flatMap(member -> startsOf(member).stream())
+                .toList();
+        return !starts.isEmpty()
+                && starts.stream().noneMatch(start -> leavesView.get(start).isEmpty());
+    }
+
     /** Returns the calls of workers into such code, which may write without javac seeing it. */
     public Stream<Span> unseenWrites(SourceFile file) {
         if (tables.claims().isEmpty()) {
