@@ -7,7 +7,7 @@ def expected = [
     'src/main/java/shop/StockWriter.java:21:16 error FencedOutSwallowed',
     'src/main/java/shop/StockWriter.java:27:22 error UnverifiableWrite',
     'src/main/java/shop/StockWriter.java:31:9 warning UnverifiableSql',
-    'src/main/resources/db/migration/V1__create.sql:2:1 warning EpochColumnNullable',
+    'src/main/resources/db/migration/V1__create.sql:2:1 error EpochColumnNullable',
     'src/main/resources/db/migration/V1__create.sql:5:1 error EpochColumnMissing',
     'src/main/resources/db/migration/V2__start_again.sql:1:1 error EpochReset',
 ]

@@ -33,7 +33,7 @@ import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** On Boot, the guards refuse a write whose annotation no proxy sees. Exactly those are named in the warning. */
+/** On Boot, the guards refuse a write whose annotation no proxy sees. Exactly those are named in the finding. */
 @Tag("slow")
 final class RefusedBeansTest {
 
@@ -88,7 +88,7 @@ final class RefusedBeansTest {
                     "$1() { try { jdbc.update(\"INSERT INTO wallet VALUES (1)\"); } catch (RuntimeException e) { Shop.REFUSED.add(\"$1\"); } }");
 
     @Test
-    void theWarningNamesTheWritesThatTheGuardsRefuse(@TempDir Path folder) throws Exception {
+    void theFindingNamesTheWritesThatTheGuardsRefuse(@TempDir Path folder) throws Exception {
         TemporaryProject project = new TemporaryProject(folder)
                 .with("~/db/migration/V1__init.sql", "CREATE TABLE wallet (id INT);")
                 .with("src/main/java/Shop.java", SOURCE);

@@ -153,7 +153,9 @@ final class RefusedCodeTest {
                     .load()
                     .migrate();
 
-            assertThat(CheckRun.of(config).findings()).allMatch(each -> each.rule() == Rule.RefusedWrite);
+            assertThat(CheckRun.of(config).findings())
+                    .map(ReportedFinding::rule)
+                    .containsOnly(Rule.RefusedWrite, Rule.UnfencedInsert);
             assertThat(refused(database)).containsExactly("fenced4").isEqualTo(named(refusals(config)));
         }
     }
