@@ -81,7 +81,8 @@ public record BeanSelection(CallGraph graph, Beans beans) {
                         .toList(),
                 beans.beside(in).filter(each -> each.names().contains(name)).toList());
         // Boot names each of its beans after the type.
-        String type = found.isEmpty() ? Names.capitalize(name) : found.get(0).type();
+        String ofBoot = DataSources.isDefaultBean(name) ? Names.capitalize(name) : "";
+        String type = found.isEmpty() ? ofBoot : found.get(0).type();
         return new Selected(in, type, found, Optional.of(name));
     }
 
