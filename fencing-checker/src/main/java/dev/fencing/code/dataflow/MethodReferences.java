@@ -9,6 +9,7 @@ import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.jdk.StringModel;
 import dev.fencing.code.models.mybatis.InheritedWrites;
 import dev.fencing.code.models.orm.ImplicitWrites;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Evaluates a method reference as a call on each element. */
 record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
@@ -143,8 +145,17 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
     private boolean onlyReads(Expression.Reference reference) {
         StatefulMethods methods = new StatefulMethods(CallGraph.of(body.module()));
         return READS.matcher(reference.name()).matches()
-                && body.callees().of(reference).map(body.methods()::namedBodies).orElse(List.of()).stream()
+                && body.callees()
+                        .of(reference)
+                        .map(callee -> body.methods().namedBodies(callee).stream())
+                        .orElseGet(() -> namesakes(reference))
                         .noneMatch(methods::changesObject);
+    }
+
+    /** A reference that is not resolved, as in an anonymous class, may mean any method of its file with that name. */
+    private Stream<Member> namesakes(Expression.Reference reference) {
+        return CallGraph.of(body.module()).members(body.file()).stream()
+                .filter(each -> each.hasBody() && each.method().name().equals(reference.name()));
     }
 
     /** Applies a method that was not evaluated to its receiver, with unknown arguments. */
