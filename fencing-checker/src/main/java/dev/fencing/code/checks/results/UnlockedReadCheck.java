@@ -9,6 +9,7 @@ import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.paths.JobConnections;
 import dev.fencing.code.queries.AnnotationSql;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.state.CallSite;
@@ -51,9 +52,11 @@ public final class UnlockedReadCheck {
     private final EntityLoads entities;
     private final MethodSummaries summaries;
     private final UpdateKeys keys;
+    private final JobConnections jobs;
     private final Fixpoint<Callee, RowAccess> ofCallees = new Fixpoint<>(this::accessesIn);
     private final Fixpoint<TaintedCall, Boolean> storing = new Fixpoint<>(call -> Set.of(storesArgument(call)));
     private final Fixpoint<Callee, Boolean> updating = new Fixpoint<>(this::mayStoreIn);
+    private final Fixpoint<Callee, Boolean> outsideJobs = new Fixpoint<>(this::storesOutsideJobsIn);
 
     public UnlockedReadCheck(OrmAnalysis orm, EntityQueries queries, MethodSummaries summaries) {
         this.declarations = orm.declarations();
@@ -61,6 +64,7 @@ public final class UnlockedReadCheck {
         this.entities = new EntityLoads(orm);
         this.summaries = summaries;
         this.keys = new UpdateKeys(orm.graph().module(), declarations, summaries);
+        this.jobs = new JobConnections(orm.graph(), orm.scopes());
     }
 
     public List<Problem> check(MethodState body) {
@@ -91,7 +95,7 @@ public final class UnlockedReadCheck {
                     Set<Span> values =
                             valuesRead(body, call, access.table(), written.getOrDefault(access.table(), Set.of()));
                     stores(body, Set.of(), values, access.table())
-                            .forEach(write -> problems.add(problem(write, access.table())));
+                            .forEach(write -> problems.add(problem(body, write, access.table())));
                 }
             }
         }
@@ -159,11 +163,33 @@ public final class UnlockedReadCheck {
         return Objects.requireNonNull(body.calls().get(call));
     }
 
-    private static Problem problem(Span write, TableName table) {
+    private Problem problem(MethodState body, Expression write, TableName table) {
         String message = "This write stores a value computed from an unlocked read of " + table
                 + ", so an update between the two is lost.";
         // A lock needs a transaction, which changes where the job commits. The rule's page gives the choices.
-        return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.empty()).severe();
+        Problem problem =
+                new Problem(Rule.UnlockedRead, write.span(), Optional.of(table.toString()), message, Optional.empty());
+        // A fenced job's stale run commits nothing. The lost update is then a healthy writer's, if there is one.
+        return storesOutsideJobs(body, write) ? problem.severe() : problem;
+    }
+
+    /** Whether a call may store a value in a transaction that no job's lease fences. */
+    private boolean storesOutsideJobs(MethodState body, Expression call) {
+        Optional<Callee> callee = body.site(call).filter(summaries::sharesClaim).flatMap(CallSite::callee);
+        boolean isStatement = storesValues(direct(body, call).stream())
+                || callee.filter(each -> storesValues(annotated(body, each))).isPresent();
+        if (isStatement) {
+            return body.place()
+                    .member()
+                    .filter(member -> jobs.cover(member, call))
+                    .isEmpty();
+        }
+        return callee.filter(each -> outsideJobs.get(each).contains(true)).isPresent();
+    }
+
+    private Set<Boolean> storesOutsideJobsIn(Callee callee) {
+        return Set.of(summaries.bodies(callee).stream()
+                .anyMatch(body -> body.callsInOrder().stream().anyMatch(call -> storesOutsideJobs(body, call))));
     }
 
     private List<RowAccess> direct(MethodState body, Expression call) {
@@ -198,13 +224,12 @@ public final class UnlockedReadCheck {
     }
 
     /** Returns the calls that store in the table a value which is computed from some variables or reads. */
-    private List<Span> stores(MethodState body, Set<String> variables, Set<Span> reads, TableName table) {
+    private List<Expression> stores(MethodState body, Set<String> variables, Set<Span> reads, TableName table) {
         Statement code = body.code().get(0);
         Taint taint = new Taint(code, variables, reads);
         return body.callsInOrder().stream()
                 .filter(call -> stores(body, call, taint, table))
                 .filter(call -> stores(body, call, new Taint(code, variables, reads, usesOfKeys(body, call)), table))
-                .map(Expression::span)
                 .toList();
     }
 
