@@ -47,7 +47,7 @@ public record Bean(
         return Names.hasAnnotation(annotations, "Fallback"::equals);
     }
 
-    boolean isConditional() {
+    public boolean isConditional() {
         return !conditions.isEmpty();
     }
 

@@ -209,7 +209,7 @@ public record BeanSelection(CallGraph graph, Beans beans) {
         // Where the winning pool is absent, the runtime makes the same choice as a plain injection.
         boolean isLikeRuntime = beans.pools().contains(bean)
                 && qualifiers(point).isEmpty()
-                && !bean.names().contains(point.name());
+                && (!bean.names().contains(point.name()) || DataSources.isDefaultBean(point.name()));
         // Several winners replace each other in profiles.
         return isLikeRuntime || winners.size() > 1 || existsWith(winners.get(0), bean, point.in());
     }

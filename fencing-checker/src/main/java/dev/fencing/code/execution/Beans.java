@@ -1,15 +1,18 @@
 package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.library.Match;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,9 +46,9 @@ public final class Beans {
                         && isClient(in.type().qualifiedName()))
                 .forEach(in -> all.add(ofComponent(in)));
         // Beside a single pool, a wrapper leads to the same database. Beside several, a primary one has the leases.
-        boolean hasSeveral = all.stream().filter(each -> isPool(each.type())).count() > 1;
+        boolean hasSeveral = all.stream().filter(this::hasOwnPool).count() > 1;
         this.pools = all.stream()
-                .filter(each -> isPool(each.type()) || (hasSeveral && each.isPrimary() && isWrapper(each.type())))
+                .filter(each -> hasOwnPool(each) || (hasSeveral && each.isPrimary() && isWrapper(each.type())))
                 .toList();
     }
 
@@ -109,6 +112,42 @@ public final class Beans {
         return isClient(bean.type()) && (module.isSubtype(type, bean.type()) || DataSources.provides(type, bean.type()))
                 ? Match.MAYBE
                 : Match.NEVER;
+    }
+
+    /** Whether a bean is a pool, wraps one that is no bean, or looks one up in JNDI. */
+    private boolean hasOwnPool(Bean bean) {
+        if (isPool(bean.type())) {
+            return true;
+        }
+        if (!isWrapper(bean.type()) && !DataSources.isJndiFactory(bean.type())) {
+            return false;
+        }
+        Optional<TypedBody> body = bean.method().filter(Member::hasBody).map(graph::body);
+        if (DataSources.isJndiFactory(bean.type())) {
+            return bean.names().contains(DataSources.beanName(DataSources.POOL))
+                    || body.filter(this::namesPoolType).isPresent();
+        }
+        return body.filter(code -> !getsPool(code)).isPresent();
+    }
+
+    private boolean namesPoolType(TypedBody body) {
+        return body.syntax().nodes(Expression.ClassLiteral.class).anyMatch(each -> DataSources.isPool(each.type()));
+    }
+
+    /** Whether a bean method takes a pool from a parameter, a field, another bean method or the context. */
+    private boolean getsPool(TypedBody body) {
+        for (Expression value : body.syntax().expressions()) {
+            String type = body.type(value).name();
+            boolean isGiven = graph.parameter(new Mention(body.member(), value)) >= 0
+                    || body.field(value).isPresent()
+                    || (value instanceof Expression.Call call
+                            && (DataSources.asksForOneBean(call.name())
+                                    || body.targets(call).stream().anyMatch(methods::contains)));
+            if (isGiven && (isPool(type) || isWrapper(type))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isWrapper(String type) {

@@ -36,8 +36,8 @@ public final class DataSources {
             "LazyConnectionDataSourceProxy",
             "DelegatingDataSource");
 
-    private static final Set<String> FACTORIES =
-            Set.of("DriverManager", "DataSourceBuilder", "DataSourceProperties", "Persistence");
+    private static final Set<String> FACTORIES = Set.of(
+            "DriverManager", "DataSourceBuilder", "DataSourceProperties", "EmbeddedDatabaseBuilder", "Persistence");
 
     /** The beans that Spring Boot creates on the application's own pool. */
     private static final Set<String> DEFAULT_BEANS = Set.of(
@@ -156,6 +156,10 @@ public final class DataSources {
 
     public static boolean isWrapper(String type) {
         return WRAPPERS.contains(LibraryTypes.simple(type));
+    }
+
+    public static boolean isJndiFactory(String type) {
+        return LibraryTypes.simple(type).equals("JndiObjectFactoryBean");
     }
 
     public static boolean isPool(String type) {

@@ -308,7 +308,9 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
 
     private Optional<Stream<Mention>> ofNew(TypedBody body, Expression.New created) {
         String type = graph.module().qualified(created.type(), body.member().in());
-        if (Beans.of(graph).isPool(type)) {
+        // SingleConnectionDataSource wraps a connection, but opens one of its own if it is given a URL.
+        boolean connects = DataSources.isWrapper(type) && hasText(body, created.arguments());
+        if (connects || Beans.of(graph).isPool(type)) {
             return Optional.empty();
         }
         // A subclass of a template may choose its pool itself. What other objects of it are given must not count.
@@ -316,6 +318,11 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
                 ? new PoolSetters(graph).givenTo(type).filter(each -> graph.parameter(each) < 0)
                 : Stream.empty();
         return arguments(body, created.arguments()).map(each -> Stream.concat(each, own));
+    }
+
+    private static boolean hasText(TypedBody body, List<Expression> arguments) {
+        return arguments.stream()
+                .anyMatch(each -> Names.isTextType(body.type(each).name()));
     }
 
     /** A container stands for each of its elements, and for the fallback in {@code orElse(other)}. */
@@ -338,9 +345,7 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
         } else if (!body.targets(call).isEmpty()) {
             return BeanSources.of(graph).results(targets(body, call));
         } else if (body.types().isStatic(call) && !isInherited(member, call)) {
-            boolean fromUrl = DataSources.connects(call.name())
-                    && call.arguments().stream()
-                            .anyMatch(each -> Names.isTextType(body.type(each).name()));
+            boolean fromUrl = DataSources.connects(call.name()) && hasText(body, call.arguments());
             return fromUrl ? Optional.empty() : arguments(body, call.arguments());
         }
         return arguments(body, call.arguments())

@@ -64,6 +64,8 @@ public record UnclearInjection(Cause cause, String type, String other, Optional<
         BeanSelection selection = BeanSelection.of(graph);
         BeanSources sources = BeanSources.of(graph);
         Stream<String> declared = selection.any(selected.in(), selected.type()).beans().stream()
+                // A qualifier that names a conditional bean would stop the deployments that lack it.
+                .filter(each -> !each.isConditional())
                 .filter(each ->
                         each.isAutowireCandidate() && selection.beans().hasType(each, selected.type()) == Match.ALWAYS)
                 .flatMap(each -> each.names().stream());
