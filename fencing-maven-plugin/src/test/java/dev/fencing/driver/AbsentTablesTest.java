@@ -31,6 +31,9 @@ final class AbsentTablesTest extends CheckedFolder {
                 "@ClaimTable(\"stocks\") class Tables {}",
                 "@FencedTable(\"public.stocks\") class Tables {}",
                 "@FencedTable class Stocks {}",
+                "@FencedTable(\"sto_ck\") class Tables {}",
+                MISSPELT + "\n// Takes from stocks.\nclass Log { String line = \"stocks recounted\"; }",
+                MISSPELT + "class Count { @FencedJob(value = \"stocks\", transactions = EACH) public void run() {} }",
                 "@FencedTable(value = \"stock\", fence = Fence.TRANSACTION) " + MISSPELT,
                 MISSPELT + "@NonJobWriter(tables = \"stocks\", reason = \"requests\") class Web { int stocks; }"
             })
@@ -56,6 +59,8 @@ final class AbsentTablesTest extends CheckedFolder {
                 "@SuppressWarnings(\"IneffectiveDeclaration\") " + MISSPELT,
                 MISSPELT + "@Entity class Stocks { @Id long id; }",
                 MISSPELT + "@Entity @Table(name = \"stocks\") class Row { @Id long id; }",
+                MISSPELT + "class Names { String table = \"stocks\"; }",
+                "@FencedTable(\"shelf_tags\") class Tables {} @Entity class Shelf { @Id long id; }",
                 MISSPELT + "class Reads { String sql = \"SELECT sku FROM stocks\"; }",
                 "@FencedTable(fence = Fence.TRANSACTION) @Entity class PalletRow { @Id long id; }"
             })
@@ -63,6 +68,14 @@ final class AbsentTablesTest extends CheckedFolder {
         writeJava("app", code);
 
         assertThat(findings(config("app"))).isEmpty();
+    }
+
+    @Test
+    void aCommentInAMigrationIsNoMention() throws IOException {
+        write("app/db/V2__index.sql", "-- For the stocks of one shop\nCREATE INDEX by_sku ON stock (sku);");
+        writeJava("app", MISSPELT);
+
+        assertThat(findings(config("app"))).singleElement().asString().endsWith("IneffectiveDeclaration");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.fencing.code.declarations;
 
 import dev.fencing.code.declarations.MappedTables.Mistake;
+import dev.fencing.code.mapping.NameFacts;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Span;
 import dev.fencing.table.TableName;
@@ -23,15 +24,21 @@ public record AbsentTables(Function<TableName, Optional<String>> repair) {
         return module.shared(AbsentTables.class, "", () -> new AbsentTables(table -> Optional.empty()));
     }
 
-    /** Judges the declaration of a table. Hibernate may create a table that a class maps. */
+    /** Judges the declaration of a table. */
     public Optional<Mistake> mistakeOf(ProgramIndex module, TableName table, Span at) {
         return repair.apply(table)
-                .filter(fix -> MappedTables.in(module)
-                        .noneMatch(mapped -> mapped.name().equals(table.name())))
+                .filter(fix -> MappedTables.in(module).noneMatch(mapped -> mayBringAbout(module, mapped, table)))
                 .map(fix -> new Mistake(
                         at,
                         "Nothing in the build creates, maps or names the table " + table
                                 + ", so this declaration protects nothing.",
                         fix));
+    }
+
+    /** If Hibernate creates an entity's table, it also creates its join, collection and audit tables. */
+    private static boolean mayBringAbout(ProgramIndex module, TableName mapped, TableName table) {
+        return mapped.name().equals(table.name())
+                || (table.name().startsWith(mapped.name() + "_")
+                        && !NameFacts.of(module).isCreated().test(mapped.name()));
     }
 }

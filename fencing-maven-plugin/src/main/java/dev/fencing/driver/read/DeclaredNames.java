@@ -162,15 +162,10 @@ public final class DeclaredNames {
      * the whole build is read, and its migrations create other tables.
      */
     Optional<String> repairIfAbsent(TableName table) {
-        if (words().contains(table.name()) || !modules.stream().allMatch(LoadedModule::isOfWholeBuild)) {
+        if (!modules.stream().allMatch(LoadedModule::isOfWholeBuild) || isNamed(table)) {
             return Optional.empty();
         }
-        boolean isNamed = inputs().anyMatch(each ->
-                TableMentions.unseen(List.of(table), each.texts()).isEmpty());
-        if (isNamed) {
-            return Optional.empty();
-        }
-        Set<String> others = created(words(), Inputs::histories).stream()
+        Set<String> others = created(words()).stream()
                 .map(other -> other.name().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toCollection(TreeSet::new));
         return others.isEmpty()
@@ -178,6 +173,16 @@ public final class DeclaredNames {
                 : Optional.of(Misspellings.nearest(table.name(), others)
                         .map(near -> "Correct its name. The closest one in the migrations is " + near + ".")
                         .orElse("Correct its name, or add the migration that creates it."));
+    }
+
+    /** Only a name that is a plain word can be searched for. */
+    private boolean isNamed(TableName table) {
+        return !WORD.matcher(table.name()).matches()
+                || inputs().flatMap(Inputs::sql)
+                        .anyMatch(sql -> TableMentions.isInSql(table, sql.text().chars()))
+                || isCreated(table.name())
+                || inputs().flatMap(each -> each.texts().values().stream())
+                        .anyMatch(text -> TableMentions.isInText(table, text));
     }
 
     /** The applications of a build may differ. A module without settings runs with those of another. */

@@ -23,7 +23,7 @@ public final class TableMentions {
 
     /** Annotations that name a table without using it. */
     private static final List<String> ANNOTATIONS =
-            List.of("FencedTable", "ClaimTable", "FencedWrite", "UnfencedWriteAllowed", "NonJobWriter");
+            List.of("FencedTable", "ClaimTable", "FencedWrite", "UnfencedWriteAllowed", "NonJobWriter", "FencedJob");
 
     private static final Pattern ANNOTATION =
             Pattern.compile("@(?:[\\w.]{1,200}\\.)?(?:" + String.join("|", ANNOTATIONS) + ")\\s*+\\([^)]{0,2000}+\\)");
@@ -38,6 +38,8 @@ public final class TableMentions {
 
     private static final Pattern BEFORE_NAME =
             Pattern.compile("(?i)(?:[\"`]|\\b(?:exists|" + String.join("|", BEFORE_TABLE) + ")\\s++)(?:\\w++\\.)?\\z");
+
+    private static final Pattern COMMENT = Pattern.compile("\\s*+(?:--|//|/\\*(?!!)|\\* |# )");
 
     private TableMentions() {}
 
@@ -56,6 +58,35 @@ public final class TableMentions {
         });
         unseen.removeIf(table -> !wanted.contains(joined(table.name())));
         return unseen;
+    }
+
+    /** Whether SQL has a table's exact name as a word, outside the lines that are comments. */
+    static boolean isInSql(TableName table, Chars sql) {
+        return occurs("(?i)\\b" + Pattern.quote(table.name()) + "\\b", sql);
+    }
+
+    /** The same for other text, where it must stand as a table does, be a whole value, or be a constant. */
+    static boolean isInText(TableName table, Chars text) {
+        String name = Pattern.quote(table.name());
+        String inStatement = "\\b(?:" + String.join("|", BEFORE_TABLE) + ")\\s++[\\w.\"`\\[\\]\\\\]*\\b" + name + "\\b";
+        String asValue = "[\"'`.=:] ?" + name + "(?:[\"'`\\\\]|$)";
+        String asConstant = "\\b" + Pattern.quote(table.name().toUpperCase(Locale.ROOT)) + "\\b";
+        return occurs("(?m)(?i:" + inStatement + "|" + asValue + ")|" + asConstant, withoutAnnotations(text));
+    }
+
+    private static boolean occurs(String pattern, Chars text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .anyMatch(found -> !isInCommentLine(text, found.start()));
+    }
+
+    private static boolean isInCommentLine(Chars text, int at) {
+        int start = at;
+        while (start > 0 && text.charAt(start - 1) != '\n') {
+            start--;
+        }
+        return COMMENT.matcher(text).region(start, text.length()).lookingAt();
     }
 
     private static Chars withoutAnnotations(Chars text) {
