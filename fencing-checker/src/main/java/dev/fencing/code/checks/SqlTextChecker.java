@@ -114,9 +114,10 @@ final class SqlTextChecker {
     }
 
     private static boolean isUpdate(MethodState body, SqlUse use) {
-        return body.callsInOrder().stream()
-                .flatMap(call -> outcomes(body, call, use))
-                .anyMatch(outcome -> outcome != Operation.Outcome.ROWS);
+        return use.is(SqlUse.Trait.SCRIPT)
+                || body.callsInOrder().stream()
+                        .flatMap(call -> outcomes(body, call, use))
+                        .anyMatch(outcome -> outcome != Operation.Outcome.ROWS);
     }
 
     private static Stream<Operation.Outcome> outcomes(MethodState body, Expression call, SqlUse use) {

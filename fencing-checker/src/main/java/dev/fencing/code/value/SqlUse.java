@@ -76,6 +76,8 @@ public final class SqlUse {
         BOUND_ELSEWHERE,
         /** The SQL is checked where it is declared, and only its bindings are checked here. */
         CHECKED_ELSEWHERE,
+        /** It stands for a script file, whose statements all run. */
+        SCRIPT,
         /** A call that may return an update count executes it. */
         COUNTED,
         /** The update count is fetched by a separate call. */

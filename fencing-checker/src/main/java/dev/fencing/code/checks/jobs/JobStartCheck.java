@@ -175,8 +175,17 @@ public final class JobStartCheck {
                 SpringPresence.of(graph).isAbsent(job) || !paths.tables(job).isEmpty();
         String message =
                 "No proxy can intercept the @FencedJob " + PathMessages.name(job) + ", so it never takes its lease";
-        new JobProblem(job, Rule.UnproxiedJob, annotation.span(), message, OrmMessages.allowProxy(job, graph))
-                .report(isWarning ? Set.of() : withPredicate(job), ". It writes", findings);
+        String fix = OrmMessages.allowProxy(job, graph);
+        Set<FencedTable> tables = isWarning ? Set.of() : withPredicate(job);
+        if (!isWarning && tables.isEmpty() && !jobs.isOfMigration(job)) {
+            // The runtime refuses such a bean, so the application does not start.
+            findings.put(new Problem(Rule.UnproxiedJob, annotation.span(), message + ".", fix)
+                    .severe()
+                    .in(job.in().file()));
+        } else {
+            new JobProblem(job, Rule.UnproxiedJob, annotation.span(), message, fix)
+                    .report(tables, ". It writes", findings);
+        }
     }
 
     private Problem inTransaction(TypedBody body, Expression.Call call, Opener opener, Start start) {

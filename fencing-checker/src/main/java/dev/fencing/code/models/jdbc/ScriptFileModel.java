@@ -6,6 +6,7 @@ import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.text.Expansion;
@@ -71,9 +72,11 @@ public record ScriptFileModel(MethodState body, Evaluator evaluator) implements 
 
     private void run(Value value, Expression argument) {
         List<Value> files = value instanceof Value.Row row ? row.elements() : List.of(value);
+        int before = body.uses().size();
         for (Value file : files) {
             body.use(evaluator.text(file, argument.span()), argument.span(), true);
         }
+        body.usesSince(before).forEach(SqlUse.Trait.SCRIPT::mark);
     }
 
     /** {@code @Value("classpath:db/seed.sql") Resource seed} */
