@@ -74,10 +74,6 @@ public class Walkthrough {
                 out.println("  Worker 1 resumes and is rolled back: " + e.getCause().getMessage());
             }
 
-            feed.set(() -> Map.of("tea", 999));
-            repricing.run();
-            out.println("  Worker 3 fires a moment later, within the minimum interval, and is skipped.");
-
             try {
                 jdbc.update("UPDATE product SET price = 1");
                 mismatches.add("the guards accepted an unfenced write");

@@ -16,7 +16,7 @@ class Repricing {
 
     @Transactional
     @Scheduled(cron = "${shop.repricing}")
-    @FencedJob(value = "repricing", transactions = FencedJob.Transactions.EACH, minInterval = "50m")
+    @FencedJob(value = "repricing", transactions = FencedJob.Transactions.EACH)
     public void run() throws IOException {
         feed.read().forEach(this::apply);
     }

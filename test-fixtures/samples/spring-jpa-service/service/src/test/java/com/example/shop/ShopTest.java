@@ -155,8 +155,6 @@ class ShopTest {
     }
 
     private static void reprice(PriceFeed feed) throws IOException {
-        // As if the minimum interval had passed.
-        jdbc.update("UPDATE fencing_lease SET run_at = now()");
         context.getBean(TestFeed.class).use(feed);
         context.getBean(Repricing.class).run();
     }
