@@ -5,6 +5,7 @@ import dev.fencing.code.checks.file.EvaluatedMember;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.results.ResultCheck;
 import dev.fencing.code.checks.sql.ComputedNames;
+import dev.fencing.code.checks.sql.DeclaredStatements;
 import dev.fencing.code.checks.sql.NonJobWriters;
 import dev.fencing.code.checks.sql.SqlCheck;
 import dev.fencing.code.checks.sql.TemplateSites;
@@ -51,6 +52,7 @@ final class SqlUseChecker {
     private final SaveCheck saves;
     private final SqlCheck sqlCheck;
     private final ThreadSql threadSql;
+    private final DeclaredStatements declared;
     private final SqlLiterals literals;
     private final TemplateSites templates;
     private final SqlTextChecker textChecker;
@@ -74,6 +76,7 @@ final class SqlUseChecker {
                 program.proofs().model(),
                 false);
         this.threadSql = new ThreadSql(program.orm(), sqlCheck, inFile, context.writes());
+        this.declared = new DeclaredStatements(module);
         this.literals = SqlLiterals.of(module, program.declarations());
         this.templates = new TemplateSites(module, checker);
         this.textChecker = new SqlTextChecker(program, context, threadSql);
@@ -148,7 +151,9 @@ final class SqlUseChecker {
         List<Alternative> texts = values.alternatives().stream()
                 .flatMap(each -> new EntityNames(module).filledIn(each, body.place()).stream())
                 .toList();
-        if (use.isRun() && texts.stream().anyMatch(SqlUseChecker::mayPassForMessage)) {
+        if (use.isRun()
+                && use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
+                && texts.stream().anyMatch(each -> !each.isUnknown() && !declared.has(each))) {
             use.unmark(SqlUse.Trait.CHECKED_ELSEWHERE);
         }
         boolean isMessage = use.is(SqlUse.Trait.MESSAGE)
@@ -196,11 +201,6 @@ final class SqlUseChecker {
             use.discardedCounts().forEach(at -> body.problems().add(ResultCheck.discarded(at, body)));
         }
         return accepted && counts;
-    }
-
-    /** Where it is declared, such a string may have been left unchecked. So it is checked wherever it runs. */
-    private static boolean mayPassForMessage(Alternative text) {
-        return !text.isUnknown() && !SqlShapes.hasClause(text.atUse().text());
     }
 
     private boolean showsError(MethodState body, SqlUse use, Alternative text) {

@@ -107,7 +107,7 @@ public final class StatementModel implements LibraryModel {
 
     Optional<Value> call(Expression.Call call, String owner, List<Operation> operations) {
         for (Operation operation : operations) {
-            if (operation instanceof Operation.RunsEach && takesOnlyTexts(call)) {
+            if (operation instanceof Operation.RunsEach && takesOnlyTexts(call, owner)) {
                 call.arguments()
                         .forEach(text ->
                                 body.execute(call, use(call, text, owner, Operation.Language.SQL), Outcome.COUNT));
@@ -268,12 +268,17 @@ public final class StatementModel implements LibraryModel {
         return more == 1 || (more > 1 && !takesText(call, writes.entity(), true));
     }
 
-    /** An overload that takes values has a second argument, which is no string. */
-    private boolean takesOnlyTexts(Expression.Call call) {
-        return call.arguments().size() == 1
-                || (call.arguments().size() > 1
-                        && (call.arguments().get(1) instanceof Expression.Concatenation
-                                || body.types().hasType(call.arguments().get(1), TEXTS::contains)));
+    /** No overload that takes values has a string as its second argument, or an array of them as its only one. */
+    private boolean takesOnlyTexts(Expression.Call call, String owner) {
+        List<Expression> arguments = call.arguments();
+        if (arguments.size() == 1) {
+            // Only jOOQ has another overload with one argument, for its queries.
+            return !body.module().hasSupertype(owner, type -> type.startsWith("org.jooq."))
+                    || body.types().hasType(arguments.get(0), "java.lang.String[]"::equals);
+        }
+        return arguments.size() > 1
+                && (arguments.get(1) instanceof Expression.Concatenation
+                        || body.types().hasType(arguments.get(1), TEXTS::contains));
     }
 
     private boolean takesText(Expression.Call call, int at, boolean overloaded) {
