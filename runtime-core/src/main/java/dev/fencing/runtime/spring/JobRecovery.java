@@ -65,7 +65,7 @@ final class JobRecovery {
         this.context = context;
         this.beans = context.getBeanFactory();
         this.application = new ApplicationState(context);
-        this.tasks = new ScheduledTasks(beans);
+        this.tasks = new ScheduledTasks(beans, CronTicks::install);
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -26,17 +27,20 @@ final class ScheduledTasks implements SchedulingConfigurer {
     static final String WRAPPER = "org.springframework.scheduling.config.Task$OutcomeTrackingRunnable";
 
     private final ConfigurableListableBeanFactory beans;
+    private final Consumer<ScheduledTaskRegistrar> beforeStart;
     private volatile @Nullable ScheduledTaskRegistrar registrar;
 
-    ScheduledTasks(ConfigurableListableBeanFactory beans) {
+    /** @param beforeStart gets the registrar when its scheduler has been chosen, and no timer runs yet */
+    ScheduledTasks(ConfigurableListableBeanFactory beans, Consumer<ScheduledTaskRegistrar> beforeStart) {
         this.beans = beans;
+        this.beforeStart = beforeStart;
     }
 
     @Override
     public void configureTasks(ScheduledTaskRegistrar tasks) {
         registrar = tasks;
         // This configurer is registered last, so the others have chosen the scheduler.
-        CronTicks.install(tasks);
+        beforeStart.accept(tasks);
     }
 
     /** Returns the scheduler of {@code @Scheduled} methods, which another configurer may have chosen. */
