@@ -5,7 +5,7 @@ import dev.fencing.code.checks.file.EvaluatedMember;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.results.ResultCheck;
 import dev.fencing.code.checks.sql.ComputedNames;
-import dev.fencing.code.checks.sql.DeclaredStatements;
+import dev.fencing.code.checks.sql.MessageStrings;
 import dev.fencing.code.checks.sql.NonJobWriters;
 import dev.fencing.code.checks.sql.SqlCheck;
 import dev.fencing.code.checks.sql.TemplateSites;
@@ -52,7 +52,7 @@ final class SqlUseChecker {
     private final SaveCheck saves;
     private final SqlCheck sqlCheck;
     private final ThreadSql threadSql;
-    private final DeclaredStatements declared;
+    private final MessageStrings messages;
     private final SqlLiterals literals;
     private final TemplateSites templates;
     private final SqlTextChecker textChecker;
@@ -76,7 +76,7 @@ final class SqlUseChecker {
                 program.proofs().model(),
                 false);
         this.threadSql = new ThreadSql(program.orm(), sqlCheck, inFile, context.writes());
-        this.declared = new DeclaredStatements(module);
+        this.messages = new MessageStrings(module);
         this.literals = SqlLiterals.of(module, program.declarations());
         this.templates = new TemplateSites(module, checker);
         this.textChecker = new SqlTextChecker(program, context, threadSql);
@@ -153,7 +153,7 @@ final class SqlUseChecker {
                 .toList();
         if (use.isRun()
                 && use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
-                && texts.stream().anyMatch(each -> !each.isUnknown() && !declared.has(each))) {
+                && texts.stream().anyMatch(each -> messages.has(each, body))) {
             use.unmark(SqlUse.Trait.CHECKED_ELSEWHERE);
         }
         boolean isMessage = use.is(SqlUse.Trait.MESSAGE)
