@@ -5,6 +5,7 @@ import dev.fencing.code.checks.file.FileWrites;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.SavingCalls;
 import dev.fencing.code.execution.Contexts;
+import dev.fencing.code.execution.FrameworkJobs;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.execution.Start;
@@ -33,6 +34,11 @@ public record JobFence(OrmAnalysis orm, FileWrites writes) {
 
     /** Whether a timer, a listener or a similar job runs SQL without any lease or claim. */
     public boolean runsWithoutLease(SqlUse use) {
+        // The search for callers can visit most of a large library, which has no job.
+        if (!orm.hasTransactionFence()
+                && !FrameworkJobs.in(orm.graph().module()).exist()) {
+            return false;
+        }
         return writes.at(use.at()).stream()
                 .flatMap(at -> orm.scopes().at(at.member(), at.at()).stream())
                 .map(Contexts.Context::start)

@@ -1,0 +1,26 @@
+package dev.fencing.code.execution;
+
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Method;
+
+/** Whether a program declares a timer or a listener for a framework. Finding that out reads no method's body. */
+public record FrameworkJobs(boolean exist) {
+
+    public static FrameworkJobs in(ProgramIndex module) {
+        return module.shared(
+                FrameworkJobs.class,
+                "",
+                () -> new FrameworkJobs(module.allTypes()
+                        .anyMatch(in -> in.type().methods().stream().anyMatch(each -> isJob(in, each)))));
+    }
+
+    private static boolean isJob(Known in, Method method) {
+        return Names.hasAnnotation(method.annotations(), BackgroundWork::isSchedule)
+                || Names.hasAnnotation(method.annotations(), BackgroundWork::isListener)
+                || in.type().supertypes().stream()
+                        .anyMatch(type -> BackgroundWork.isJobMethod(Names.simple(type.name()), method.name()));
+    }
+}
