@@ -28,7 +28,8 @@ record ConfiguredChecks(List<String> arguments, Map<String, SeverityLevel> level
     Severity severity(Finding finding, Severity usual) {
         String check = "-Xep:" + finding.rule().id() + ":";
         boolean isOn = true;
-        boolean isRaised = false;
+        // Only an option can make an error of a rule that has none of its own.
+        boolean isRaised = finding.rule().defaultSeverity() != Severity.ERROR;
         for (String word : arguments) {
             if (word.startsWith(EXCLUDED)
                     && String.valueOf(URI.create(finding.path()).getPath())
@@ -38,7 +39,7 @@ record ConfiguredChecks(List<String> arguments, Map<String, SeverityLevel> level
                 isOn = false;
             } else if ((word + ":").startsWith(check)) {
                 isOn = !word.endsWith(":OFF");
-                isRaised = word.endsWith(":ERROR");
+                isRaised |= word.endsWith(":ERROR");
             }
         }
         if (!isOn) {
