@@ -180,7 +180,10 @@ final class OperatorCommandsTest {
         }
     }
 
-    /** The backup has an older epoch of one name, and no row of the other. Without a reset, both workers commit. */
+    /**
+     * The backup has an older epoch of one name, and no row of the other. The tickets refuse both workers, but only a
+     * reset keeps their epochs from being issued again.
+     */
     private void restoreBehindAPausedWorker(DatabaseServer server, List<String> dump, List<String> restore)
             throws Exception {
         JdbcTemplate jdbc = withTables(server);
@@ -205,12 +208,16 @@ final class OperatorCommandsTest {
                     assertThat(NamedLeases.of(keeper).tryAcquire(name, "successor", HOUR))
                             .isPresent();
                 }
+                assertThat(jdbc.queryForList(
+                                "SELECT lease_epoch FROM fencing_lease WHERE id IN ('old', 'added')", Long.class))
+                        .hasSize(2)
+                        .allMatch(epoch -> resets ? epoch > 1_000_000_000 : epoch <= 5);
                 for (PausableProcess worker : List.of(old, added)) {
                     worker.resume();
                     worker.send("write");
-                    assertThat(worker.receive()).isEqualTo(resets ? "FencedOutException" : "committed");
+                    assertThat(worker.receive()).isEqualTo("FencedOutException");
                 }
-                assertThat(jdbc.queryForList("SELECT id FROM stock")).hasSize(resets ? 0 : 2);
+                assertThat(jdbc.queryForList("SELECT id FROM stock")).isEmpty();
             }
         }
     }
