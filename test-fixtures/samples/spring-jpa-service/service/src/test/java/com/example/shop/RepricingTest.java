@@ -54,7 +54,7 @@ class RepricingTest {
     }
 
     @Test
-    void aSecondRunWithinTheMinimumIntervalIsSkipped(@Autowired JdbcTemplate jdbc) throws IOException {
+    void eachCallByHandRuns(@Autowired JdbcTemplate jdbc) throws IOException {
         products.save(new Product("tea"));
         try {
             feed.use(() -> Map.of("tea", 450));
@@ -62,7 +62,7 @@ class RepricingTest {
             feed.use(() -> Map.of("tea", 100));
             repricing.run();
 
-            assertThat(products.findById("tea").orElseThrow().getPrice()).isEqualTo(450);
+            assertThat(products.findById("tea").orElseThrow().getPrice()).isEqualTo(100);
         } finally {
             jdbc.update("DELETE FROM fencing_lease");
         }
