@@ -114,6 +114,8 @@ class WaitingTest {
                 Instance second = new Instance(service, 3)) {
             assertThat(first.leases.runIfFree("bonus", "w", MINUTE, execution -> {}))
                     .isTrue();
+            // A run that has begun at about the time of a call counts as the same firing.
+            service.execute("UPDATE fencing_lease SET run_at = '2021-01-01 00:00:00'");
             service.execute("ALTER TABLE fencing_lease RENAME TO away");
             for (Instance instance : List.of(first, second)) {
                 NamedLeases leases = instance.leases.withMinInterval(MINUTE).withStandby(MINUTE);
