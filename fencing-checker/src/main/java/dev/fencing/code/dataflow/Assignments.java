@@ -6,7 +6,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Indexes;
-import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
@@ -117,8 +116,8 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
                         : before.front().stream()
                                 .limit(Indexes.lowest(element.index()))
                                 .toList();
-                Value changed = array.update(
-                        new Value.Sequence(front, List.of(), Lattice.blur(before.any(), stored.origin("")), List.of()));
+                Value changed = array.update(new Value.Sequence(
+                        front, List.of(), Sequences.anyOf(before.any(), stored.origin("")), List.of()));
                 if (array.cells().isEmpty()) {
                     store(element.array(), changed);
                 }

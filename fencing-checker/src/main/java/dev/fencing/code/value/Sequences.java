@@ -41,8 +41,18 @@ public final class Sequences {
         return new Sequence(
                 bounded(first instanceof Row ? concat(left.front(), right.front()) : left.front()),
                 bounded(second instanceof Row ? concat(right.back(), left.back()) : right.back()),
-                Lattice.blur(left.any(), right.any()),
+                anyOf(left.any(), right.any()),
                 List.of());
+    }
+
+    /**
+     * Returns the origin of an element of one of two lists. An empty list has the origin of null, and so adds nothing.
+     * An array's unassigned elements are null or 0, and no claim has that epoch.
+     */
+    public static Provenance anyOf(Provenance one, Provenance other) {
+        return one.equals(Lattice.NULL) || other.equals(Lattice.NULL)
+                ? Lattice.join(one, other)
+                : Lattice.blur(one, other);
     }
 
     private static <T> List<T> concat(List<T> one, List<T> other) {
@@ -122,7 +132,7 @@ public final class Sequences {
         return new Sequence(
                 zip(left.front(), right.front(), Lattice::blur),
                 zip(left.back(), right.back(), Lattice::blur),
-                Lattice.blur(left.any(), right.any()),
+                anyOf(left.any(), right.any()),
                 List.of());
     }
 
