@@ -79,6 +79,7 @@ public enum Rule {
                     UnlockedRead,
                     UnproxiedJob,
                     UnverifiableDatabase,
+                    UnverifiableEpoch,
                     UnverifiableSql -> true;
             default -> false;
         };

@@ -84,7 +84,7 @@ public final class CrossFileChecker {
         for (Member member : graph.members(file)) {
             workerFaults
                     .in(member)
-                    .forEach(each -> findings.add(
+                    .forEach(each -> findings.addSevere(
                             member, each.rule(), each.at().span(), each.table(), each.message(), each.fix()));
         }
         return findings.result(local.allowances());

@@ -48,11 +48,12 @@ public record Problem(
     /** Describes a mark that the callers of its method do not see. */
     public static Problem hasUncheckedCallers(Parameter marked) {
         return new Problem(
-                Rule.UnverifiableEpoch,
-                marked.span(),
-                "The callers of this code do not see the @FencingEpoch of '" + marked.name()
-                        + "', so they can pass any number.",
-                "Let them call a method of your own class or interface that marks this parameter.");
+                        Rule.UnverifiableEpoch,
+                        marked.span(),
+                        "The callers of this code do not see the @FencingEpoch of '" + marked.name()
+                                + "', so they can pass any number.",
+                        "Let them call a method of your own class or interface that marks this parameter.")
+                .severe();
     }
 
     public Problem fixedBy(FixKind kind) {

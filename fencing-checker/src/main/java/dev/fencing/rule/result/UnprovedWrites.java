@@ -1,6 +1,7 @@
 package dev.fencing.rule.result;
 
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -31,11 +32,8 @@ public final class UnprovedWrites {
     }
 
     public static CheckResult unknownEpoch(CheckResult found, String fix) {
-        return report(
-                found,
-                Rule.UnverifiableEpoch,
-                "The origin of the epoch bound to this statement cannot be determined.",
-                fix);
+        String message = "The origin of the epoch bound to this statement cannot be determined.";
+        return Results.map(report(found, Rule.UnverifiableEpoch, message, fix), each -> each.ofKind(FaultKind.SEVERE));
     }
 
     public static CheckResult unknownSql(CheckResult found) {

@@ -126,7 +126,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
                 String message = "This call may run " + PathMessages.name(target)
                         + ", but its epoch and its result are not checked, because the type of its receiver is unknown.";
                 String fix = "Assign the receiver to a variable with a declared type.";
-                body.report(Rule.UnverifiableEpoch, call.span(), message, fix);
+                body.problems().add(new Problem(Rule.UnverifiableEpoch, call.span(), message, fix).severe());
                 return;
             }
         }

@@ -117,10 +117,11 @@ public final class ResultCheck {
 
     private static Problem guessed(Defect defect) {
         return new Problem(
-                Rule.UnverifiableEpoch,
-                defect.at(),
-                "This code may call an implementation that writes under a claim, and would not stop if that write were rejected.",
-                "Stop the job if the write is rejected.");
+                        Rule.UnverifiableEpoch,
+                        defect.at(),
+                        "This code may call an implementation that writes under a claim, and would not stop if that write were rejected.",
+                        "Stop the job if the write is rejected.")
+                .severe();
     }
 
     private static String rethrow(Defect defect) {

@@ -62,12 +62,9 @@ public final class EpochCheck {
                             || body.requiredEpochs().stream()
                                     .anyMatch(each -> each.argument().span().equals(passed.at())))
                     && !body.place().claims()) {
-                body.report(
-                        Rule.UnverifiableEpoch,
-                        passed.at(),
-                        "The origin of the epoch passed to '" + KotlinLibrary.sourceName(passed.to())
-                                + "' cannot be determined.",
-                        FIX);
+                String message = "The origin of the epoch passed to '" + KotlinLibrary.sourceName(passed.to())
+                        + "' cannot be determined.";
+                body.problems().add(new Problem(Rule.UnverifiableEpoch, passed.at(), message, FIX).severe());
             }
         }
         body.unfollowed().forEach((call, callee) -> {
