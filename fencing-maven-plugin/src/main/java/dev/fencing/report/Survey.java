@@ -342,7 +342,7 @@ public record Survey(
         return jobTables.stream().filter(each -> !each.isUnsure()).toList();
     }
 
-    /** These are shown last, and their jobs get the advice for ordinary jobs. */
+    /** These are only named, and their jobs get the advice for ordinary jobs. */
     List<SurveyedJobTable> unsureJobTables() {
         return jobTables.stream().filter(SurveyedJobTable::isUnsure).toList();
     }

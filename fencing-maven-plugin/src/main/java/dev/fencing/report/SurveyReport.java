@@ -34,7 +34,7 @@ public final class SurveyReport {
     /** Returns the summary. {@code explain} gives the command that shows a page of the manual. */
     public static List<String> lines(Survey survey, UnaryOperator<String> explain) {
         List<String> lines = new ArrayList<>(List.of(survey.headline() + "."));
-        addJobTables(survey, survey.sureJobTables(), lines);
+        addJobTables(survey, lines);
         survey.computed().stream().limit(LISTED_STATEMENTS).forEach(each -> lines.add(COMPUTED + each));
         more("", survey.computed().size() - LISTED_STATEMENTS, "more such statement")
                 .ifPresent(lines::add);
@@ -67,8 +67,10 @@ public final class SurveyReport {
             lines.add("If your workers claim their jobs from one of these tables, see " + explain.apply("claim-tables")
                     + " instead.");
         }
-        addJobTables(survey, survey.unsureJobTables(), lines);
         lines.add("");
+        List<SurveyedJobTable> unsure = survey.unsureJobTables();
+        unsure.stream().limit(LISTED_TABLES).forEach(each -> lines.add(each.summary()));
+        more("", unsure.size() - LISTED_TABLES, "more such table").ifPresent(lines::add);
         if (!survey.unknownEntries().isEmpty()) {
             lines.add("These methods write tables, and may be jobs too: "
                     + Counted.list(survey.unknownEntries(), LISTED_PARTS));
@@ -79,10 +81,11 @@ public final class SurveyReport {
         return lines.stream().map(Printable::oneLine).toList();
     }
 
-    private static void addJobTables(Survey survey, List<SurveyedJobTable> tables, List<String> lines) {
+    private static void addJobTables(Survey survey, List<String> lines) {
+        List<SurveyedJobTable> tables = survey.sureJobTables();
         tables.stream().limit(LISTED_TABLES).forEach(table -> {
             lines.add("");
-            lines.add(table.heading() + ", " + table.origin());
+            lines.add(table.summary());
             Stream.of(
                             table.advice(LISTED_STATEMENTS).stream(),
                             table.faults().stream().limit(LISTED_STATEMENTS),
@@ -222,15 +225,7 @@ public final class SurveyReport {
         }
 
         List<Card> jobTables() {
-            return cards(survey.sureJobTables());
-        }
-
-        List<Card> unsureJobTables() {
-            return cards(survey.unsureJobTables());
-        }
-
-        private List<Card> cards(List<SurveyedJobTable> tables) {
-            return tables.stream()
+            return survey.sureJobTables().stream()
                     .map(table -> new Card(
                             survey.jobTables().indexOf(table),
                             table,

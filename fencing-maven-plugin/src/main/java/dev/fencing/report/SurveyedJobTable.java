@@ -121,6 +121,11 @@ public record SurveyedJobTable(
         return "Job table " + table.name();
     }
 
+    /** That is all that is shown of an unsure table, because its declaration would harm a business table. */
+    String summary() {
+        return heading() + ", " + origin();
+    }
+
     String origin() {
         if (isUnsure) {
             return "inferred, but unsure: no lease was recognised, so it may be a business table. Use @FencedJob, unless your workers claim its rows.";
