@@ -4,9 +4,11 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.counters.EpochSources.Counter;
 import dev.fencing.code.counters.EpochSources.Source;
+import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.paths.CodeSummaries;
+import dev.fencing.code.paths.PoolTracer;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -157,24 +159,46 @@ public final class CounterCheck {
                 .map(Annotation::span)
                 .findFirst()
                 .orElse(first.method().span());
-        return Optional.of(
-                new Finding(
-                        Rule.IncomparableEpochs,
-                        first.in().file().path(),
-                        at.start(),
-                        at.end(),
-                        Optional.of(table.name().toString()),
-                        "The fenced table " + table.name()
-                                + " is written with epochs of different counters, so a row can refuse a healthy job and accept a stale one: "
-                                + describe(found) + ".",
-                        Optional.of(
-                                "Take all epochs from one counter: "
-                                        + counters.stream()
-                                                .map(Counter::advice)
-                                                .distinct()
-                                                .sorted()
-                                                .collect(Collectors.joining(", and "))
-                                        + ". If the counter does not exist yet, generate the next migration, with fencing.guardMode=none (--guard-mode none) unless you want guards.")));
+        return Optional.of(new Finding(
+                Rule.IncomparableEpochs,
+                first.in().file().path(),
+                at.start(),
+                at.end(),
+                Optional.of(table.name().toString()),
+                "The fenced table " + table.name()
+                        + " is written with epochs of different counters, so a row can refuse a healthy job and accept a stale one: "
+                        + describe(found) + ".",
+                Optional.of(suitsTransaction(writers, found) ? changeFence(table) : shareCounter(counters))));
+    }
+
+    /** Whether several Spring jobs write the table on their own pool. One job with a key suits the predicate. */
+    private boolean suitsTransaction(List<Member> writers, Set<Source> found) {
+        FencedJobMethods jobs = new FencedJobMethods(graph);
+        return found.stream().map(each -> each.counter().name()).distinct().count() > 1
+                && found.stream().allMatch(each -> jobs.isJob(each.worker()))
+                && writers.stream().allMatch(this::usesPoolOfJob);
+    }
+
+    /** The statement of a mapper or a repository runs on the pool of the object that is called. */
+    private boolean usesPoolOfJob(Member writer) {
+        PoolTracer pools = PoolTracer.of(graph);
+        return writer.hasBody()
+                ? graph.body(writer).syntax().calls().stream().allMatch(call -> pools.isOfJob(writer, call))
+                : graph.callers(writer).stream().allMatch(site -> pools.isOfJob(site.caller(), site.call()));
+    }
+
+    private static String changeFence(FencedTable table) {
+        return "Declare " + table.name() + " with fence = Fence.TRANSACTION, if that table is in the job's database."
+                + " Then remove @FencedWrite, the epoch and its predicate from its writes."
+                + " Jobs with different names then do not fence each other, so the last commit wins.";
+    }
+
+    private static String shareCounter(List<Counter> counters) {
+        return "Take all epochs from one counter: "
+                + counters.stream().map(Counter::advice).distinct().sorted().collect(Collectors.joining(", and "))
+                + ". If the counter does not exist yet, generate the next migration, with fencing.guardMode=none"
+                + " (--guard-mode none) unless you want guards."
+                + "\nA row that a later job has written still refuses an earlier, healthy one.";
     }
 
     private static String describe(Set<Source> sources) {
