@@ -10,7 +10,7 @@ import dev.fencing.code.checks.Focus;
 import dev.fencing.code.checks.ProgramContext;
 import dev.fencing.code.checks.ProgramWrites;
 import dev.fencing.code.checks.advice.FenceAdvice;
-import dev.fencing.code.checks.advice.LeaseKeys;
+import dev.fencing.code.checks.advice.LeaseNames;
 import dev.fencing.code.checks.assumed.AssumptionCheck;
 import dev.fencing.code.checks.claims.ClaimEntityCheck;
 import dev.fencing.code.checks.claims.EpochAdvice;
@@ -179,7 +179,7 @@ public final class JavaChecker {
                 new Paths(orm, new OrmRules(orm), writes::writesOf, writes::writing, writes::allows, checkedWrites);
 
         MethodWrites methodWrites = new MethodWrites(declaredSql, summaries);
-        LeaseKeys.of(orm.graph()).use(orm, paths, methodWrites);
+        LeaseNames.of(orm.graph()).use(orm, paths, methodWrites);
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         JobStartCheck jobStarts = new JobStartCheck(orm, paths, methodWrites, proofs.model());

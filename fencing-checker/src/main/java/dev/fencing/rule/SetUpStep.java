@@ -3,16 +3,11 @@ package dev.fencing.rule;
 /** What an application needs for its first {@code @FencedJob}, in the order of the steps. For internal use. */
 public enum SetUpStep {
     RUNTIME("Add the dependency dev.fencing:fencing-runtime-core."),
-    /** The epochs of the predicate must come from one counter. */
-    SHARED_COUNTER("Set fencing.runtime.shared-counter=job_epoch."),
     LEASE_TABLE("For the lease table, run mvn fencing:migration, or without migrations set"
             + " fencing.runtime.create-lease-table=true."),
     /** Without {@code requestsMayWrite}, the goal would also add guards, which refuse unprepared writers. */
     LEASE_TABLE_WITHOUT_GUARDS("For the lease table, run mvn fencing:migration -Dfencing.guardMode=none, or without"
-            + " migrations set fencing.runtime.create-lease-table=true."),
-    /** The runtime creates no table for a shared counter. */
-    LEASE_TABLE_WITH_COUNTER(
-            "For the lease table and the counter, run mvn fencing:migration -Dfencing.guardMode=none.");
+            + " migrations set fencing.runtime.create-lease-table=true.");
 
     private final String text;
 

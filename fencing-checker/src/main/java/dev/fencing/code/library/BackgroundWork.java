@@ -1,6 +1,7 @@
 package dev.fencing.code.library;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -12,6 +13,9 @@ public final class BackgroundWork {
 
     /** The element in which an annotation names the method to call after a failure. */
     public static final String FALLBACK = "fallbackMethod";
+
+    /** The class with which code describes a lock of ShedLock. */
+    public static final String LOCK_CONFIGURATION = "LockConfiguration";
 
     /** Spring Modulith's event listener, which is also {@code @Async}. */
     static final String MODULE_LISTENER = "ApplicationModuleListener";
@@ -104,6 +108,15 @@ public final class BackgroundWork {
     /** Whether an annotation or a type, given by its simple name, takes ShedLock's lock. */
     public static boolean isShedLock(String name) {
         return name.equals("SchedulerLock") || name.endsWith("LockingTaskExecutor");
+    }
+
+    /**
+     * Returns the argument that names ShedLock's lock, if a constructor describes one. The current time may be first.
+     */
+    public static <T> Optional<T> lockName(String type, List<T> arguments) {
+        return type.equals(LOCK_CONFIGURATION)
+                ? arguments.stream().skip(arguments.size() == 4 ? 1 : 0).findFirst()
+                : Optional.empty();
     }
 
     public static boolean isSchedule(String annotation) {

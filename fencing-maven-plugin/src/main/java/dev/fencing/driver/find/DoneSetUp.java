@@ -3,7 +3,6 @@ package dev.fencing.driver.find;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.MigrationTools;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.SetUpStep;
@@ -17,13 +16,7 @@ final class DoneSetUp {
     private final Set<SetUpStep> done = EnumSet.noneOf(SetUpStep.class);
 
     void add(LoadedModule module) {
-        MigrationTools tools = module.inputs().tools();
-        if (tools.sharedCounter().isPresent()) {
-            done.add(SetUpStep.SHARED_COUNTER);
-        }
-        if (namesLeaseTable(module.inputs())) {
-            done.addAll(EnumSet.range(SetUpStep.LEASE_TABLE, SetUpStep.LEASE_TABLE_WITH_COUNTER));
-        } else if (tools.createsLeaseTable()) {
+        if (module.inputs().tools().createsLeaseTable() || namesLeaseTable(module.inputs())) {
             done.addAll(EnumSet.of(SetUpStep.LEASE_TABLE, SetUpStep.LEASE_TABLE_WITHOUT_GUARDS));
         }
         // Maven and Gradle know every scope and module. The command line may have been given no class path.

@@ -11,13 +11,11 @@ import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.SetUpStep;
-import dev.fencing.rule.message.Language;
 import dev.fencing.table.FencedTable;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,11 +46,14 @@ public record JobAdvice(CallGraph graph) {
     private static final String NO_OVERLAP = " Its runs then never overlap.";
     private static final String ONCE_PER_PERIOD = " For one run per period, add minInterval.";
     private static final String ONCE_PER_TICK = " Only one instance runs each tick.";
-    private static final String ON_EACH_INSTANCE = " Work that each instance must do needs background = true instead.";
+    private static final String ON_EACH_INSTANCE =
+            " Work that each instance must do needs @NonJobWriter with background = true instead.";
+    private static final String IN_TURNS = " All calls then take turns.";
+    private static final String LOST = " One that waits longer than maxWait is lost.";
+    private static final String THROWS = " One that waits longer than maxWait throws.";
     private static final String WITHOUT_KEY =
-            " All calls then take turns, unless you end the name with the key of the written rows, as in -#{#id}.";
-    private static final String READ_AGAIN =
-            " Pass it only ids, and read the values again, or it can store stale ones.";
+            " All calls then take turns, unless the name ends with the rows' key, as in -#{#id}.";
+    private static final String READ_AGAIN = " Pass it only ids, or it can store stale values.";
 
     /** Returns how a timer, a listener or an asynchronous method without a claim gets an epoch. */
     public Fix takeLease(Member start) {
@@ -61,22 +62,19 @@ public record JobAdvice(CallGraph graph) {
         }
         return Fix.shared(annotate(start, workOf(start)))
                 .then(Fix.of("As its epoch, pass " + CURRENT_EPOCH + "."))
-                .needing(setUp(SetUpStep.SHARED_COUNTER, SetUpStep.LEASE_TABLE_WITH_COUNTER));
+                .needing(setUp(SetUpStep.LEASE_TABLE_WITHOUT_GUARDS));
     }
 
     /** Returns what the first job that writes a table may lack. The front ends know more, and remove steps. */
     Set<SetUpStep> setUp(FencedTable table) {
-        if (table.hasEpochColumn()) {
-            return setUp(SetUpStep.SHARED_COUNTER, SetUpStep.LEASE_TABLE_WITH_COUNTER);
-        }
         return setUp(table.requestsMayWrite() ? SetUpStep.LEASE_TABLE : SetUpStep.LEASE_TABLE_WITHOUT_GUARDS);
     }
 
-    Set<SetUpStep> setUp(SetUpStep... ofTable) {
+    Set<SetUpStep> setUp(SetUpStep ofTable) {
         if (graph.inFilesWith("FencedJob").anyMatch(new FencedJobMethods(graph)::isJob)) {
             return Set.of();
         }
-        Set<SetUpStep> steps = EnumSet.copyOf(List.of(ofTable));
+        Set<SetUpStep> steps = EnumSet.of(ofTable);
         if (!graph.module().outside().exists(FencingRuntime.JOBS)) {
             steps.add(SetUpStep.RUNTIME);
         }
@@ -114,8 +112,8 @@ public record JobAdvice(CallGraph graph) {
     String forNewMethod(String lease, Work work) {
         return switch (work) {
             case TIMER -> annotation(lease, "") + "." + NO_OVERLAP + ONCE_PER_PERIOD + ON_EACH_INSTANCE;
-            case CALL -> annotation(lease, "WAIT") + ". All calls then take turns.";
-            case TASK -> annotation(lease + "-task", "WAIT") + "." + WITHOUT_KEY + READ_AGAIN;
+            case CALL -> annotation(lease, "WAIT") + "." + IN_TURNS + THROWS;
+            case TASK -> annotation(lease, waiting(true)) + "." + WITHOUT_KEY + LOST + READ_AGAIN;
         };
     }
 
@@ -126,19 +124,23 @@ public record JobAdvice(CallGraph graph) {
     }
 
     private String annotation(Member member, Work work) {
-        // A task that had the name of its caller's lease would wait for that caller.
-        String name = lockName(member).orElseGet(() -> ownName(member) + (work == Work.TASK ? "-task" : ""));
         // A skipped run has no result to return.
-        String ifTaken = waits(member, work) ? "WAIT" : member.method().isVoid() ? "" : "THROW";
-        return annotation(name + key(member), ifTaken);
+        String ifTaken = waits(member, work)
+                ? waiting(isTask(member, work))
+                : member.method().isVoid() ? "" : "THROW";
+        return annotation(names().forMethod(member, work), ifTaken);
+    }
+
+    /** The default wait is little more than a minute, which one slow task would use up. */
+    private static String waiting(boolean isTask) {
+        return isTask ? "WAIT, maxWait = \"1h\"" : "WAIT";
     }
 
     private String consequence(Member member, Work work) {
-        if (takesData(member)) {
-            return (key(member).isEmpty() ? WITHOUT_KEY : " Calls with one key then take turns.")
-                    + (work == Work.TASK ? READ_AGAIN : "");
-        } else if (waits(member, work)) {
-            return " All calls then take turns, and one that has waited for maxWait throws.";
+        if (waits(member, work)) {
+            return turns(member)
+                    + afterLongWait(member, work)
+                    + (work == Work.TASK && takesData(member) ? READ_AGAIN : "");
         } else if (!member.method().isVoid()) {
             return " An overlapping call then throws.";
         }
@@ -146,6 +148,36 @@ public record JobAdvice(CallGraph graph) {
                 ? " Overlapping calls are then skipped, even that of a request or another job, which returns normally."
                 : NO_OVERLAP;
         return overlap + (hasOnlyCronTimers(member) ? ONCE_PER_TICK : ONCE_PER_PERIOD) + ON_EACH_INSTANCE;
+    }
+
+    private String turns(Member member) {
+        if (!names().key(member).isEmpty()) {
+            return " Calls with one key then take turns.";
+        }
+        return takesData(member) && !names().isShared(member) ? WITHOUT_KEY : IN_TURNS;
+    }
+
+    /** The call throws, but the exception of a task, or of a listener after the commit, only reaches the log. */
+    private String afterLongWait(Member member, Work work) {
+        if (isTask(member, work) || FrameworkCalls.of(graph).runsAfterTransaction(member)) {
+            return LOST;
+        }
+        return isRedelivered(member) ? "" : THROWS;
+    }
+
+    /** An asynchronous method with {@code @SchedulerLock} counts as a timer, but it is a task too. */
+    private boolean isTask(Member member, Work work) {
+        return work == Work.TASK || new PathMessages(graph).isAsynchronous(member);
+    }
+
+    /** Whether a broker calls the method, and calls it again if it throws. */
+    boolean isRedelivered(Member member) {
+        return JobCode.of(graph.module()).calledAs(member).equals(Optional.of(JobCode.Kind.LISTENER))
+                && workOf(member) == Work.CALL;
+    }
+
+    private LeaseNames names() {
+        return LeaseNames.of(graph);
     }
 
     /** The runtime knows the ticks of Spring's cron timers. Other timers fire at other times on each instance. */
@@ -160,20 +192,6 @@ public record JobAdvice(CallGraph graph) {
 
     private boolean waits(Member member, Work work) {
         return work != Work.TIMER || takesData(member);
-    }
-
-    /** Returns the end of the lease's name, such as <code>-#{#id}</code>, or an empty text for a constant name. */
-    private String key(Member member) {
-        boolean hasKey =
-                takesData(member) && !isHandler(member) && lockName(member).isEmpty();
-        return hasKey ? LeaseKeys.of(graph).suffix(member) : "";
-    }
-
-    /** A dispatcher passes its handlers an optional setting, and a name with a null in it fails the call. */
-    private boolean isHandler(Member member) {
-        return graph.overridden(member)
-                .anyMatch(each -> BackgroundWork.isHandlerMethod(
-                        each.in().type().name(), each.method().name()));
     }
 
     /** Whether the method returns a future, a stream or the like, which a job may not. */
@@ -191,7 +209,7 @@ public record JobAdvice(CallGraph graph) {
 
     /** Returns the end of a name that tells the method's calls apart, if its arguments select the written rows. */
     public Optional<String> nameSuffix(Member member) {
-        return Optional.of(key(member)).filter(key -> !key.isEmpty());
+        return Optional.of(names().key(member)).filter(key -> !key.isEmpty());
     }
 
     /** Follows the runtime's rule, which sees the erased type. {@code DeclarationsAgreeTest} compares the two. */
@@ -213,29 +231,6 @@ public record JobAdvice(CallGraph graph) {
         return isPrimitive || graph.module().type(type).isPresent()
                 ? Stream.of(type)
                 : graph.module().names(member.in().file()).possible(type);
-    }
-
-    /** Returns the name for a lease that covers all of a member's work. */
-    String lease(Member member) {
-        return lockName(member).orElseGet(() -> ownName(member));
-    }
-
-    static String ownName(Member member) {
-        return Names.snakeCase(PathMessages.name(member).replace(".", "_")).replace('_', '-');
-    }
-
-    /** Methods that share a lock must share a lease, because jobs with different names do not fence each other. */
-    private Optional<String> lockName(Member member) {
-        return graph.withOverridden(member)
-                .flatMap(method -> method.method().annotations().stream()
-                        .filter(each -> BackgroundWork.isShedLock(Names.simple(each.type()))
-                                && each.value("name").isPresent())
-                        .map(lock -> graph.module().strings(lock, "name", method.in())))
-                .findFirst()
-                .map(names -> names.size() == 1
-                        ? names.get(0).replace("\\", "\\\\").replace("\"", "\\\"")
-                        : "<the name of its @SchedulerLock>")
-                .map(name -> PathMessages.language(member) == Language.KOTLIN ? name.replace("$", "\\$") : name);
     }
 
     private static String annotation(String name, String ifTaken) {

@@ -45,6 +45,7 @@ public final class LeaseFixes {
     private final Language language;
     private final PathMessages messages;
     private final JobAdvice jobs;
+    private final LeaseNames names;
     private final HandOffAdvice handOffs;
 
     LeaseFixes(CallGraph graph, Contexts contexts, Paths paths, boolean hasOnlyOwnClaims, Language language) {
@@ -55,6 +56,7 @@ public final class LeaseFixes {
         this.language = language;
         this.messages = new PathMessages(graph);
         this.jobs = new JobAdvice(graph);
+        this.names = LeaseNames.of(graph);
         this.handOffs = new HandOffAdvice(graph);
     }
 
@@ -103,9 +105,13 @@ public final class LeaseFixes {
     }
 
     private static String leaseAll(String which, Stream<Member> members) {
-        List<String> names = members.map(PathMessages::name).distinct().toList();
-        return "Give a lease to " + which + ": " + String.join(", ", names.subList(0, Math.min(LISTED, names.size())))
-                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "") + ". For the first, ";
+        return "Give a lease to " + which + ": " + list(members) + ". For the first, ";
+    }
+
+    private static String list(Stream<Member> members) {
+        List<String> methods = members.map(PathMessages::name).distinct().toList();
+        return String.join(", ", methods.subList(0, Math.min(LISTED, methods.size())))
+                + (methods.size() > LISTED ? " and " + (methods.size() - LISTED) + " more" : "");
     }
 
     /**
@@ -158,7 +164,7 @@ public final class LeaseFixes {
         return async.or(() -> wholeCallback(step).filter(each -> isCalledOnlyBy(step, each)))
                 .map(method -> annotate(method, Work.TASK))
                 .orElseGet(() -> "Move the task's work to a method of another bean with "
-                        + jobs.forNewMethod(nameOfPart(step), Work.TASK));
+                        + jobs.forNewMethod(names.forPart(step, Work.TASK), Work.TASK));
     }
 
     /** @param condition the beginning of the sentence, or an empty string */
@@ -176,8 +182,24 @@ public final class LeaseFixes {
         }
         return SpringPresence.of(graph).isAbsent(member)
                 ? Fix.of(sentence.apply(JobAdvice.WITHOUT_SPRING))
-                : Fix.shared(sentence.apply(inSpring.get()))
+                : Fix.shared(sentence.apply(inSpring.get()) + aboutOthers(member))
                         .needing(jobs.setUp(route.step().reach().table()));
+    }
+
+    /**
+     * The build is green with any names, so only the fix can say which must agree. The console may not print the fixes
+     * of the other methods.
+     */
+    private String aboutOthers(Member member) {
+        List<Member> partners = names.partners(member);
+        List<Member> rivals = names.rivals(member);
+        return (partners.isEmpty()
+                        ? ""
+                        : "\nThis name is also for " + list(partners.stream()) + ", so that they fence each other.")
+                + (rivals.isEmpty()
+                        ? ""
+                        : "\n" + PathMessages.name(member) + " shares a write with " + list(rivals.stream())
+                                + ". Jobs with different names do not fence each other; see 'explain scheduled-jobs'.");
     }
 
     private String firstStep(ReportedPath route) {
@@ -185,7 +207,7 @@ public final class LeaseFixes {
         Member member = first.member();
         if (route.start() == Start.STEP) {
             return "Launch the batch job, and run its steps, on the thread of a method with "
-                    + jobs.forNewMethod(jobs.lease(member), Work.TIMER);
+                    + jobs.forNewMethod(names.forWorkOf(member), Work.TIMER);
         } else if (isPart(route)) {
             return forPart(route);
         } else if (new FencedJobMethods(graph).isLifecycleCallback(member)) {
@@ -193,7 +215,7 @@ public final class LeaseFixes {
                     + (route.start() == Start.SHUTDOWN
                             ? "of another bean with "
                             : "with " + language.startupListener() + " and ")
-                    + jobs.forNewMethod(jobs.lease(member), Work.CALL);
+                    + jobs.forNewMethod(names.forWorkOf(member), Work.CALL);
         }
         return annotate(member, jobs.workOf(member));
     }
@@ -209,8 +231,9 @@ public final class LeaseFixes {
                 || whole.filter(jobs::takesData).isPresent()
                 || graph.body(first.member()).syntax().calls().stream()
                         .anyMatch(call -> BackgroundWork.takesItem(call.name()));
+        Work work = callsDiffer ? Work.CALL : Work.TIMER;
         return "Move one unit of the work to a method of another bean with "
-                + jobs.forNewMethod(nameOfPart(first), callsDiffer ? Work.CALL : Work.TIMER);
+                + jobs.forNewMethod(names.forPart(first, work), work);
     }
 
     /** Another caller of the method could be in a transaction, in which no job can start. */
@@ -222,11 +245,6 @@ public final class LeaseFixes {
     private String annotate(Member member, Work work) {
         return jobs.annotate(member, work)
                 + (new FencedJobMethods(graph).canBeProxied(member) ? "" : " " + OrmMessages.allowProxy(member, graph));
-    }
-
-    /** Two callbacks of one method need different names, or each would be skipped while the other runs. */
-    private static String nameOfPart(PathStep step) {
-        return JobAdvice.ownName(step.next() instanceof PathStep.Call call ? call.callee() : step.member());
     }
 
     /** Returns the method of another bean that does all the work of a callback, as in {@code bean::run}. */

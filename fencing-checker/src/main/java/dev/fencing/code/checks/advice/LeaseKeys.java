@@ -6,6 +6,7 @@ import dev.fencing.code.checks.advice.WrittenRows.Rows;
 import dev.fencing.code.checks.file.MethodWrites;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
@@ -15,10 +16,12 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,47 +30,89 @@ import java.util.stream.Stream;
  * Chooses the key for the name of a suggested lease. Two names do not fence each other, so calls with different keys
  * must write different rows. Where the code does not show that, there is no key.
  */
-public final class LeaseKeys {
+final class LeaseKeys {
+
+    /**
+     * The key of a method's calls.
+     *
+     * @param suffix the end of the name, such as <code>-#{#event.customerId}</code>, or else an empty string
+     * @param columns each table with the columns that hold those values, as in {@code account-customer-id}
+     */
+    record Key(String suffix, List<String> columns) {
+        static final Key NONE = new Key("", List.of());
+    }
 
     private final CallGraph graph;
     private final Map<Member, Set<Rows>> known = new HashMap<>();
+    private final Map<Member, Key> keysByMember = new HashMap<>();
     private Function<Member, Set<Rows>> search = member -> Set.of(WrittenRows.UNKNOWN);
 
-    private LeaseKeys(CallGraph graph) {
+    LeaseKeys(CallGraph graph) {
         this.graph = graph;
     }
 
-    public static LeaseKeys of(CallGraph graph) {
-        return graph.module().shared(LeaseKeys.class, "", () -> new LeaseKeys(graph));
-    }
-
-    /** Supplies the program's writes, which the call graph does not know. */
-    public void use(OrmAnalysis orm, Paths paths, MethodWrites writes) {
+    void use(OrmAnalysis orm, Paths paths, MethodWrites writes) {
         known.clear();
+        keysByMember.clear();
         search = member -> Budget.separately(() -> new WrittenRows(orm, paths, writes).of(member, 0))
                 .orElse(Set.of(WrittenRows.UNKNOWN));
     }
 
-    /** Returns the end of the name, such as <code>-#{#event.customerId}</code>, or else an empty string. */
-    String suffix(Member member) {
-        Map<String, List<Rows>> byTable =
-                known.computeIfAbsent(member, search).stream().collect(Collectors.groupingBy(Rows::table));
+    Key of(Member member) {
+        return new JobAdvice(graph).takesData(member) && !isHandler(member)
+                ? keysByMember.computeIfAbsent(member, this::find)
+                : Key.NONE;
+    }
+
+    /** Whether a method is known to write only new rows of a table, as with {@code save(new Order())}. */
+    boolean onlyInserts(Member member, String table) {
+        Set<Rows> all = rows(member);
+        List<Rows> own = all.stream().filter(each -> each.table().equals(table)).toList();
+        return !own.isEmpty() && own.stream().allMatch(Rows::areNew) && !all.contains(WrittenRows.UNKNOWN);
+    }
+
+    private Set<Rows> rows(Member member) {
+        return known.computeIfAbsent(member, search);
+    }
+
+    /** A dispatcher passes its handlers an optional setting, and a name with a null in it fails the call. */
+    private boolean isHandler(Member member) {
+        return graph.overridden(member)
+                .anyMatch(each -> BackgroundWork.isHandlerMethod(
+                        each.in().type().name(), each.method().name()));
+    }
+
+    private Key find(Member member) {
+        Map<String, List<Rows>> byTable = rows(member).stream().collect(Collectors.groupingBy(Rows::table));
         // A table that only gets new rows, such as an outbox, has nothing to overwrite.
         byTable.values().removeIf(writes -> writes.stream().allMatch(Rows::areNew));
-        List<Map<String, KeyValue>> keys =
-                byTable.values().stream().map(LeaseKeys::commonKey).toList();
-        return keys.stream()
+        // The values are in the order of their columns, so that two methods give one row the same name.
+        Map<String, Map<String, KeyValue>> keys = new TreeMap<>();
+        byTable.forEach((table, writes) -> keys.put(table, commonKey(writes)));
+        Map<KeyValue, String> expressions = new LinkedHashMap<>();
+        keys.values().stream()
                 .flatMap(key -> key.values().stream())
-                .filter(value -> keys.stream().allMatch(key -> key.containsValue(value)))
-                .flatMap(value -> expression(member, value).stream())
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining());
+                .filter(value -> keys.values().stream().allMatch(key -> key.containsValue(value)))
+                .forEach(value -> expression(member, value).ifPresent(text -> expressions.put(value, text)));
+        if (expressions.isEmpty()) {
+            return Key.NONE;
+        }
+        List<String> columns = keys.entrySet().stream()
+                .map(each -> columns(each.getKey(), each.getValue(), expressions.keySet()))
+                .toList();
+        return new Key(String.join("", expressions.values()), columns);
+    }
+
+    private static String columns(String table, Map<String, KeyValue> key, Set<KeyValue> values) {
+        return values.stream()
+                .flatMap(value -> key.keySet().stream().filter(column -> value.equals(key.get(column))))
+                .collect(Collectors.joining("-", table + "-", ""))
+                .replace('_', '-');
     }
 
     /** Returns the columns that have the same value in all writes of a table. */
     private static Map<String, KeyValue> commonKey(List<Rows> writes) {
-        Map<String, KeyValue> key = new HashMap<>(writes.get(0).key());
+        Map<String, KeyValue> key = new TreeMap<>(writes.get(0).key());
         writes.forEach(each -> key.entrySet().retainAll(each.key().entrySet()));
         // Beside the id, a status or a version would give one row several names.
         if (key.containsKey("id")) {

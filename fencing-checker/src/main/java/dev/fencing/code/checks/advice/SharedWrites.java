@@ -1,0 +1,100 @@
+package dev.fencing.code.checks.advice;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.Start;
+import dev.fencing.code.paths.PathStep;
+import dev.fencing.code.paths.PathWrite;
+import dev.fencing.code.paths.Paths;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.WriteSite;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The methods that have a lease or need one, and the updates and deletes that each reaches. It serves only advice. */
+final class SharedWrites {
+
+    /** The place of an update or a delete. */
+    record Change(String table, Member member, Span at) {}
+
+    private final CallGraph graph;
+    private final List<PathStep> starts;
+    private final Map<Member, Set<Change>> byWorker = new HashMap<>();
+    private final Map<Change, Set<Member>> byChange = new HashMap<>();
+
+    /** Knows no worker. */
+    SharedWrites(CallGraph graph) {
+        this.graph = graph;
+        this.starts = List.of();
+    }
+
+    SharedWrites(CallGraph graph, Paths paths, LeaseKeys keys) {
+        this.graph = graph;
+        this.starts = paths.allSteps()
+                .filter(step -> paths.start(step)
+                        .filter(start -> isWork(start, step.member()))
+                        .isPresent())
+                .toList();
+        for (PathStep step : starts) {
+            List<Change> changes = paths.writes(step).stream()
+                    .filter(write -> !isInsert(write.step(), keys))
+                    .map(write -> new Change(
+                            step.table(),
+                            write.step().member(),
+                            write.step().at().span()))
+                    .toList();
+            workers(paths.start(step).orElseThrow(), step.member()).forEach(worker -> add(worker, changes));
+        }
+    }
+
+    /** Returns the first steps of their paths. */
+    List<PathStep> starts() {
+        return starts;
+    }
+
+    /** Returns the methods in an order that does not depend on that of the files. */
+    Stream<Member> workers() {
+        return byWorker.keySet().stream().sorted(Paths.MEMBER_ORDER);
+    }
+
+    Set<Change> of(Member worker) {
+        return byWorker.getOrDefault(worker, Set.of());
+    }
+
+    /** Returns the other methods that reach one of a method's changes. */
+    Stream<Member> rivals(Member worker) {
+        return of(worker).stream()
+                .flatMap(change -> byChange.getOrDefault(change, Set.of()).stream())
+                .filter(other -> !other.equals(worker))
+                .distinct()
+                .sorted(Paths.MEMBER_ORDER);
+    }
+
+    private boolean isWork(Start start, Member member) {
+        return start == Start.JOB || start.isBackground() || new PathMessages(graph).isAsynchronous(member);
+    }
+
+    /** A task that only jobs hand over is advised to become a part of those jobs. */
+    private List<Member> workers(Start start, Member member) {
+        return start == Start.ESCAPED
+                ? new HandOffAdvice(graph).waitingJobs(member).orElse(List.of(member))
+                : List.of(member);
+    }
+
+    private static boolean isInsert(PathStep write, LeaseKeys keys) {
+        Optional<String> kind = write.own().flatMap(PathWrite::site).map(WriteSite::kind);
+        return kind.equals(Optional.of("INSERT"))
+                || keys.onlyInserts(write.member(), write.reach().table().name().name());
+    }
+
+    private void add(Member worker, List<Change> changes) {
+        byWorker.computeIfAbsent(worker, key -> new HashSet<>()).addAll(changes);
+        changes.forEach(change ->
+                byChange.computeIfAbsent(change, key -> new HashSet<>()).add(worker));
+    }
+}
