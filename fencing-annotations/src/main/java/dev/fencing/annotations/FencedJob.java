@@ -44,6 +44,9 @@ public @interface FencedJob {
      * The name of the lease. Runs with the same name exclude each other. It may contain {@code ${property}}
      * placeholders, and expressions over the method's arguments, as in {@code invoice-#{#order.id}}, or over beans, as
      * in <code>tidy-#{&#64;tenants.current()}</code>. Calls that do different work need different names.
+     *
+     * <p>Runs under an old and a new name do not exclude each other. Before you change the name of a deployed job, or
+     * add a key to it, see "Renaming a job" in {@code docs/scheduled-jobs.md}.
      */
     String value();
 

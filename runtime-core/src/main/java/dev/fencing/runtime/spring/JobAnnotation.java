@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.internal.events.ManualLinks;
 import dev.fencing.runtime.internal.job.Durations;
 import dev.fencing.runtime.internal.job.JobOptions;
 import java.lang.reflect.Method;
@@ -73,12 +74,13 @@ final class JobAnnotation {
         String skip = "ifTaken = FencedJob.IfTaken.SKIP if all calls with one name do the same work.";
         if (resumesAfterCrash()) {
             // Such a job cannot wait or throw.
-            return "Set " + skip + " Otherwise, put what differs into the name first.";
+            return "Set " + skip + " Otherwise, put what differs into the name first." + ManualLinks.RENAMING;
         }
         return "Set ifTaken = FencedJob.IfTaken.WAIT, or " + skip
                 + (text("minInterval").isEmpty()
                         ? ""
-                        : " Both skip a call during the minInterval, so calls that do different work need different names.");
+                        : " Both skip a call during the minInterval, so calls that do different work need different names."
+                                + ManualLinks.RENAMING);
     }
 
     private boolean resumesAfterCrash() {

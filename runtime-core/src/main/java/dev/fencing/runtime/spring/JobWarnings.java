@@ -1,5 +1,6 @@
 package dev.fencing.runtime.spring;
 
+import dev.fencing.runtime.internal.events.ManualLinks;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Field;
@@ -64,7 +65,8 @@ final class JobWarnings {
                                     + " A call is skipped during the minInterval of another, and its work is then never done."
                                     + " Build the name from the parameter, as in \""
                                     + job.name().template() + "-"
-                                    + expression(method, index) + "\", or remove the minInterval."));
+                                    + expression(method, index) + "\", or remove the minInterval."
+                                    + ManualLinks.RENAMING));
         }
     }
 

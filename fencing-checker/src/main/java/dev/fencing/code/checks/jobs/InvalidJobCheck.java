@@ -160,7 +160,9 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
         String skip = "ifTaken = FencedJob.IfTaken.SKIP if all calls with one name do the same work.";
         if (job.resumesAfterCrash()) {
             // Such a job cannot wait or throw.
-            return refuse(reason, "Set " + skip + " Otherwise, put what differs into the name first.");
+            return refuse(
+                    reason,
+                    "Set " + skip + " Otherwise, put what differs into the name first." + JobNameCheck.RENAMING);
         }
         // A listener that skips can lose a message, even if its duplicate does the same work.
         return refuse(reason, job.isListener(graph) ? "Set " + wait + "." : "Set " + wait + ", or " + skip);

@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 /** Reports a job's name with a part that the runtime refuses at each call, such as a whole entity. */
 record JobNameCheck(CallGraph graph) {
 
+    /** Ends each fix that changes a job's name, because the old and the new name do not fence each other. */
+    static final String RENAMING = " To rename a deployed job, see 'explain scheduled-jobs'.";
+
     /** Matches a parameter and its properties. Any other expression is left to the runtime. */
     private static final Pattern PART = Pattern.compile("#\\{\\s*+#(\\w++)([.\\w]*+)\\s*+}");
 
@@ -45,7 +48,7 @@ record JobNameCheck(CallGraph graph) {
 
     private static Optional<Problem> problem(JobSettings job, String reason, String part, String replacement) {
         String message = "Each call of " + PathMessages.name(job.member()) + " throws, because " + reason + ".";
-        String fix = "Replace " + part + " with " + replacement + ".";
+        String fix = "Replace " + part + " with " + replacement + "." + RENAMING;
         return Optional.of(new Problem(Rule.LostWork, job.span(), message, fix).severe());
     }
 

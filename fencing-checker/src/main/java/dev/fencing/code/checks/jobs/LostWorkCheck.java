@@ -129,7 +129,7 @@ final class LostWorkCheck {
                 .nameSuffix(job.member())
                 // A second call for the same row has other work, so it must not be skipped either.
                 .map(suffix -> "Name the job \"" + name + suffix + "\", and set " + wait
-                        + " without a minInterval. Calls with one key then take turns.")
+                        + " without a minInterval. Calls with one key then take turns." + JobNameCheck.RENAMING)
                 .orElse("Set " + wait + " without a minInterval. All calls then take turns.");
     }
 

@@ -2,6 +2,7 @@ package dev.fencing.runtime.internal.claim;
 
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.events.LogLimit;
+import dev.fencing.runtime.internal.events.ManualLinks;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.lang.System.Logger;
@@ -31,18 +32,21 @@ public final class SkipLog {
     private void log(JobId name, WorkerColumn.Owner owner, String others) {
         Level level = Level.INFO;
         String reason = "its name is taken";
+        String advice = "";
         try {
             LeaseRow row = names.read(name);
             reason = reason(row);
             if (row.worker().isForeignTo(owner)) {
                 level = Level.WARNING;
-                reason += ". That worker belongs to another application. If the two jobs do different work, give them"
-                        + " different names, as in ${spring.application.name}-" + name.printable();
+                advice = " That worker belongs to another application. If the two jobs do different work, give them"
+                        + " different names, as in ${spring.application.name}-" + name.printable() + "."
+                        + ManualLinks.RENAMING;
             }
         } catch (SQLException | RuntimeException e) {
             LOGGER.log(Level.DEBUG, "Reading the lease of a job failed.", e);
         }
-        LOGGER.log(level, "Skipped a call of the job " + name.printable() + ", because " + reason + "." + others);
+        LOGGER.log(
+                level, "Skipped a call of the job " + name.printable() + ", because " + reason + "." + advice + others);
     }
 
     private static String reason(LeaseRow row) {

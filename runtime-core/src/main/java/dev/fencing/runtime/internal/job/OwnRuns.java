@@ -2,6 +2,7 @@ package dev.fencing.runtime.internal.job;
 
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.events.LogLimit;
+import dev.fencing.runtime.internal.events.ManualLinks;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -59,7 +60,8 @@ public final class OwnRuns {
                         "A call of the job " + JobId.of(name).printable()
                                 + " was skipped because of a run that this instance has made " + cause
                                 + ". If the calls do different work, that work is lost. Put what differs into the name, as in"
-                                + " #{#id} for a parameter or #{@tenants.current()} for a bean." + others));
+                                + " #{#id} for a parameter or #{@tenants.current()} for a bean." + ManualLinks.RENAMING
+                                + others));
     }
 
     /** One call of the job, from before its claim. */
