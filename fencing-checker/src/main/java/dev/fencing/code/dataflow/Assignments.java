@@ -6,6 +6,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Indexes;
+import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
@@ -117,7 +118,11 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
                                 .limit(Indexes.lowest(element.index()))
                                 .toList();
                 Value changed = array.update(new Value.Sequence(
-                        front, List.of(), Sequences.anyOf(before.any(), stored.origin("")), List.of()));
+                        front,
+                        List.of(),
+                        Lattice.blur(before.any(), stored.origin("")),
+                        Sequences.storedInEither(before.stored(), stored.origin("")),
+                        List.of()));
                 if (array.cells().isEmpty()) {
                     store(element.array(), changed);
                 }

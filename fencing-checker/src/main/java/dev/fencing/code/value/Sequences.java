@@ -41,18 +41,21 @@ public final class Sequences {
         return new Sequence(
                 bounded(first instanceof Row ? concat(left.front(), right.front()) : left.front()),
                 bounded(second instanceof Row ? concat(right.back(), left.back()) : right.back()),
-                anyOf(left.any(), right.any()),
+                Lattice.blur(left.any(), right.any()),
+                storedInEither(left.stored(), right.stored()),
                 List.of());
     }
 
-    /**
-     * Returns the origin of an element of one of two lists. An empty list has the origin of null, and so adds nothing.
-     * An array's unassigned elements are null or 0, and no claim has that epoch.
-     */
-    public static Provenance anyOf(Provenance one, Provenance other) {
+    /** An empty list has the origin of null, and so adds nothing. */
+    public static Provenance storedInEither(Provenance one, Provenance other) {
         return one.equals(Lattice.NULL) || other.equals(Lattice.NULL)
                 ? Lattice.join(one, other)
                 : Lattice.blur(one, other);
+    }
+
+    /** Whether a value is an array or a list of epochs, in which some elements may be null or 0. */
+    public static boolean holdsEpochsWithGaps(Value value) {
+        return value instanceof Sequence array && array.stored() instanceof Provenance.Claim && !value.isClaim();
     }
 
     private static <T> List<T> concat(List<T> one, List<T> other) {
@@ -132,7 +135,8 @@ public final class Sequences {
         return new Sequence(
                 zip(left.front(), right.front(), Lattice::blur),
                 zip(left.back(), right.back(), Lattice::blur),
-                anyOf(left.any(), right.any()),
+                Lattice.blur(left.any(), right.any()),
+                storedInEither(left.stored(), right.stored()),
                 List.of());
     }
 

@@ -76,6 +76,8 @@ public final class SqlUse {
         BOUND_ELSEWHERE,
         /** The SQL is checked where it is declared, and only its bindings are checked here. */
         CHECKED_ELSEWHERE,
+        /** An array of epochs is bound to it, in which an element may be null or 0. */
+        EPOCHS_WITH_GAPS,
         /** It stands for a script file, whose statements all run. */
         SCRIPT,
         /** A call that may return an update count executes it. */

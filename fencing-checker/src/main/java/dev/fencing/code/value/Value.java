@@ -142,12 +142,21 @@ public sealed interface Value {
         }
     }
 
-    /** A list of unknown length: the origins of its first elements, of its last ones in reverse, and of any element. */
-    record Sequence(List<Provenance> front, List<Provenance> back, Provenance any, List<Variable> cells)
+    /**
+     * A list of unknown length: the origins of its first elements, of its last ones in reverse, and of any element.
+     *
+     * @param stored the origin of any element but the nulls, and the zeros with which an array begins
+     */
+    record Sequence(
+            List<Provenance> front, List<Provenance> back, Provenance any, Provenance stored, List<Variable> cells)
             implements Value {
+        public Sequence(List<Provenance> front, List<Provenance> back, Provenance any, List<Variable> cells) {
+            this(front, back, any, any, cells);
+        }
+
         @Override
         public Value in(List<Variable> heap) {
-            return new Sequence(front, back, any, heap);
+            return new Sequence(front, back, any, stored, heap);
         }
 
         @Override

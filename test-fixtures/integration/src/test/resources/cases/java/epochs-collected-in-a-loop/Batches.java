@@ -38,6 +38,48 @@ class Batches {
     }
 
     @FencedWrite("inventory")
+    int unassignedElement(List<Task> tasks, @FencingEpoch long epoch) {
+        long[] epochs = new long[tasks.size()];
+        for (int i = 0; i < epochs.length; i++) {
+            if (tasks.get(i).number() > 0) {
+                epochs[i] = tasks.get(i).epoch();
+            }
+        }
+
+        for (long stored : epochs) {
+            // expect: UnverifiableEpoch
+            return handle.execute("UPDATE inventory SET writer_epoch = ? WHERE writer_epoch < ?", stored, epoch);
+        }
+
+        return 0;
+    }
+
+    @FencedWrite("inventory")
+    int comparedWithAnotherEpoch(List<Task> tasks, String[] skus, @FencingEpoch long epoch) {
+        long[] epochs = new long[tasks.size()];
+        for (int i = 1; i < epochs.length; i++) {
+            epochs[i] = tasks.get(i).epoch();
+        }
+
+        // expect: UnverifiableEpoch
+        return handle.createUpdate("UPDATE inventory i SET writer_epoch = d.epoch FROM unnest(:skus, :stored)"
+                        + " AS d (sku, epoch) WHERE i.sku = d.sku AND i.writer_epoch < :own")
+                .bind("skus", skus)
+                .bind("stored", epochs)
+                .bind("own", epoch)
+                .execute();
+    }
+
+    @FencedWrite("inventory")
+    int unassignedArgument(@FencingEpoch long epoch) {
+        Object[] values = new Object[2];
+        values[values.length - 1] = epoch;
+
+        // expect: UnverifiableEpoch
+        return handle.execute("UPDATE inventory SET writer_epoch = ? WHERE writer_epoch < ?", values);
+    }
+
+    @FencedWrite("inventory")
     int otherNumbers(List<Task> tasks, String[] skus) {
         long[] epochs = new long[tasks.size()];
         for (int i = 0; i < epochs.length; i++) {

@@ -53,6 +53,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +97,7 @@ public record SqlCheck(
     CheckResult of(MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
         List<SqlUse.Bound> others = new ArrayList<>();
         List<Optional<Span>> unknown = new ArrayList<>();
+        Set<Span> epochs = new HashSet<>();
         ParsedSql atUse = module.sql().parse(text.atUse());
         Provenance.OfParameters bindings = (name, ordinal) -> {
             Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(atUse));
@@ -104,6 +106,11 @@ public record SqlCheck(
                 return new Provenance.Claim();
             }
             if (bound.isEmpty() || bound.get().source() instanceof Provenance.Unknown) {
+                unknown.add(bound.map(SqlUse.Bound::at));
+            }
+            bound.filter(each -> each.source() instanceof Provenance.Claim).ifPresent(each -> epochs.add(each.at()));
+            if (epochs.size() > 1 && use.is(SqlUse.Trait.EPOCHS_WITH_GAPS)) {
+                // The statement could store an element that is 0, while it compares another epoch.
                 unknown.add(bound.map(SqlUse.Bound::at));
             }
             bound.filter(each -> each.source() instanceof Provenance.Other).ifPresent(others::add);

@@ -200,6 +200,11 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
             }
             Value place = evaluator.read(arguments.get(0));
             Value value = evaluator.read(arguments.get(1));
+            if (Sequences.holdsEpochsWithGaps(value)) {
+                // No claim has the epoch null or 0, so such an element matches no row.
+                use.mark(SqlUse.Trait.EPOCHS_WITH_GAPS);
+                value = Value.claim();
+            }
             SqlUse.Bound bound = evaluator.bound(call.name().endsWith("Null") ? Value.nothing() : value, whole(call));
             if (value.isClaim()) {
                 use.rebinding()
