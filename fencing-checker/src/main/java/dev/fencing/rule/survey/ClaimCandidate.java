@@ -288,6 +288,27 @@ record ClaimCandidate(TableStatements table, SurveyedStatement claim, String sta
                         || !table.order().followsWithoutFailure(claim, List.of(earlier.claim()), List.of()));
     }
 
+    /**
+     * Whether it only makes a row wait for another claim, which tests that status itself, and whose reaper returns rows
+     * to it. A timer that offers old waiting rows again looks like a reaper too.
+     */
+    boolean onlyQueuesFor(ClaimCandidate other) {
+        boolean isTakenByOther = hasStatus()
+                && status.equals(other.status())
+                && claim.accepted(status).isEmpty()
+                && other.claim().accepted(status).containsAll(held)
+                && other.waits(other.claim());
+        if (!isTakenByOther) {
+            return false;
+        }
+        List<SurveyedStatement> reapers = other.takeovers();
+        return table.changes().stream()
+                .anyMatch(write -> storesAny(write, held)
+                        && table.withChoosing(write)
+                                .anyMatch(each -> reapers.contains(each)
+                                        && each.accepted(status).equals(other.held())));
+    }
+
     /** A claim that tests the status again belongs to its poll even if other rows are changed in between. */
     private Stream<SurveyedStatement> withPolls() {
         if (!waits(claim)) {

@@ -47,6 +47,7 @@ public final class JobTableInference {
                 .toList();
         List<ClaimCandidate> readings = candidates.stream()
                 .filter(each -> !continuesAnother(each, candidates))
+                .filter(each -> candidates.stream().noneMatch(each::onlyQueuesFor))
                 .toList();
         return readings.stream()
                 .max(Comparator.comparing((ClaimCandidate each) -> each.claim().changesRow())
@@ -94,6 +95,7 @@ public final class JobTableInference {
                                 || ((mayBeRetry || other.hasLease()) && other.evidence() >= one.evidence()))
                         && other.claim().changesRow()
                         && !other.claim().equals(one.claim())
+                        && !other.onlyQueuesFor(one)
                         && !one.takeovers().contains(one.claim())
                         && one.table().order().follows(one.claim(), List.of(other.claim()), List.of())
                         && !one.table().order().follows(other.claim(), List.of(one.claim()), List.of()));
