@@ -179,7 +179,7 @@ public final class JavaChecker {
                 new Paths(orm, new OrmRules(orm), writes::writesOf, writes::writing, writes::allows, checkedWrites);
 
         MethodWrites methodWrites = new MethodWrites(declaredSql, summaries);
-        LeaseNames.of(orm.graph()).use(orm, paths, methodWrites);
+        LeaseNames.prepare(orm, paths, methodWrites, followsPaths);
         this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         JobStartCheck jobStarts = new JobStartCheck(orm, paths, methodWrites, proofs.model());

@@ -119,6 +119,11 @@ public final class BackgroundWork {
                 : Optional.empty();
     }
 
+    /** Whether code that calls the methods of these names takes ShedLock's lock, and still has it at its end. */
+    public static boolean keepsLock(Set<String> called) {
+        return called.contains("lock") && !called.contains("unlock");
+    }
+
     public static boolean isSchedule(String annotation) {
         return SCHEDULE.matcher(annotation).matches();
     }

@@ -120,7 +120,9 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
                         && new Dispatch(graph).runsJob(job, job, link.call(), link.callee()));
         // A listener that hands its work over needs no lease, but its task does.
         boolean handsOver = !new JobAdvice(graph).isTimer(job) && new HandOffs(graph).startsWork(job);
-        return !dispatches && !handsOver && new FencedJobMethods(graph).canBeProxied(job);
+        // Only the paths show which lock covers a write, and so which name it needs.
+        boolean mayBeLocked = LeaseNames.of(graph).locks().areTakenInCode();
+        return !dispatches && !handsOver && !mayBeLocked && new FencedJobMethods(graph).canBeProxied(job);
     }
 
     private boolean isSpringJob(Member member) {

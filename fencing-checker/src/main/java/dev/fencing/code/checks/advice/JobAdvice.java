@@ -2,6 +2,7 @@ package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.DeclaredTransactions;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.JobCode;
@@ -11,9 +12,11 @@ import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Frameworks;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.value.Callee;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.SetUpStep;
 import dev.fencing.table.FencedTable;
@@ -95,6 +98,12 @@ public record JobAdvice(CallGraph graph) {
     /** Returns the step that gives a method its lease, and what that changes. */
     String annotate(Member member, Work work) {
         String name = PathMessages.name(member);
+        List<String> heirs = heirsOfTimer(member);
+        if (heirs.size() > 1) {
+            return "Move the schedule of " + name + " to a method in each of its beans, or they would skip each other."
+                    + " Give each a name of its own, as in "
+                    + annotation(names().forHeir(heirs.get(0), member), "") + "." + NO_OVERLAP;
+        }
         String annotation = annotation(member, work) + "." + consequence(member, work);
         if (hasDeferredResult(member)
                 || graph.module().hasSupertype(member.className(), BackgroundWork::refusesProxy)) {
@@ -106,6 +115,20 @@ public record JobAdvice(CallGraph graph) {
                 && new DeclaredTransactions(graph).of(member).isEmpty();
         return "Annotate " + name + " with " + (followsCommit ? HandOffAdvice.suspending(false) + " and " : "")
                 + annotation;
+    }
+
+    /** Returns the beans that have a timer from one declaration, unless they share its lock already. */
+    private List<String> heirsOfTimer(Member member) {
+        if (!isTimer(member) || waits(member, Work.TIMER) || names().isShared(member)) {
+            return List.of();
+        }
+        Callee method = graph.module().methods().callee(member);
+        return graph.withSubtypes(member.className())
+                .filter(type -> Components.of(graph).contains(type)
+                        && graph.module().type(type).filter(Known::isAbstract).isEmpty()
+                        && graph.selected(type, method).contains(member))
+                .sorted()
+                .toList();
     }
 
     /** Returns the annotation for a method that the user has yet to write, and what it changes. */
@@ -143,6 +166,10 @@ public record JobAdvice(CallGraph graph) {
                     + (work == Work.TASK && takesData(member) ? READ_AGAIN : "");
         } else if (!member.method().isVoid()) {
             return " An overlapping call then throws.";
+        }
+        if (!names().partners(member).isEmpty()) {
+            // A minimum interval would drop the runs of the other methods.
+            return " As under its lock, it is skipped while another method has this name.";
         }
         String overlap = isTimer(member) && !graph.callers(member).isEmpty()
                 ? " Overlapping calls are then skipped, even that of a request or another job, which returns normally."

@@ -45,7 +45,6 @@ public final class LeaseFixes {
     private final Language language;
     private final PathMessages messages;
     private final JobAdvice jobs;
-    private final LeaseNames names;
     private final HandOffAdvice handOffs;
 
     LeaseFixes(CallGraph graph, Contexts contexts, Paths paths, boolean hasOnlyOwnClaims, Language language) {
@@ -56,7 +55,6 @@ public final class LeaseFixes {
         this.language = language;
         this.messages = new PathMessages(graph);
         this.jobs = new JobAdvice(graph);
-        this.names = LeaseNames.of(graph);
         this.handOffs = new HandOffAdvice(graph);
     }
 
@@ -164,7 +162,7 @@ public final class LeaseFixes {
         return async.or(() -> wholeCallback(step).filter(each -> isCalledOnlyBy(step, each)))
                 .map(method -> annotate(method, Work.TASK))
                 .orElseGet(() -> "Move the task's work to a method of another bean with "
-                        + jobs.forNewMethod(names.forPart(step, Work.TASK), Work.TASK));
+                        + jobs.forNewMethod(LeaseNames.of(graph).forPart(step, Work.TASK), Work.TASK));
     }
 
     /** @param condition the beginning of the sentence, or an empty string */
@@ -191,6 +189,7 @@ public final class LeaseFixes {
      * of the other methods.
      */
     private String aboutOthers(Member member) {
+        LeaseNames names = LeaseNames.of(graph);
         List<Member> partners = names.partners(member);
         List<Member> rivals = names.rivals(member);
         return (partners.isEmpty()
@@ -207,7 +206,7 @@ public final class LeaseFixes {
         Member member = first.member();
         if (route.start() == Start.STEP) {
             return "Launch the batch job, and run its steps, on the thread of a method with "
-                    + jobs.forNewMethod(names.forWorkOf(member), Work.TIMER);
+                    + jobs.forNewMethod(LeaseNames.of(graph).forWorkOf(member), Work.TIMER);
         } else if (isPart(route)) {
             return forPart(route);
         } else if (new FencedJobMethods(graph).isLifecycleCallback(member)) {
@@ -215,7 +214,7 @@ public final class LeaseFixes {
                     + (route.start() == Start.SHUTDOWN
                             ? "of another bean with "
                             : "with " + language.startupListener() + " and ")
-                    + jobs.forNewMethod(names.forWorkOf(member), Work.CALL);
+                    + jobs.forNewMethod(LeaseNames.of(graph).forWorkOf(member), Work.CALL);
         }
         return annotate(member, jobs.workOf(member));
     }
@@ -224,16 +223,30 @@ public final class LeaseFixes {
     private String forPart(ReportedPath route) {
         PathStep first = route.first();
         Optional<Member> whole = route.start() == Start.SCHEDULED ? wholeCallback(first) : Optional.empty();
+        Optional<Work> locked = workUnderLock(first);
         if (whole.isPresent() && isCalledOnlyBy(first, whole.get())) {
-            return jobs.annotate(whole.get(), Work.TIMER);
+            return jobs.annotate(whole.get(), locked.orElse(Work.TIMER));
         }
         boolean callsDiffer = route.start() == Start.LISTENER
                 || whole.filter(jobs::takesData).isPresent()
                 || graph.body(first.member()).syntax().calls().stream()
                         .anyMatch(call -> BackgroundWork.takesItem(call.name()));
-        Work work = callsDiffer ? Work.CALL : Work.TIMER;
+        Work work = locked.orElse(callsDiffer ? Work.CALL : Work.TIMER);
         return "Move one unit of the work to a method of another bean with "
-                + jobs.forNewMethod(names.forPart(first, work), work);
+                + jobs.forNewMethod(LeaseNames.of(graph).forPart(first, work), work);
+    }
+
+    /** ShedLock's executor is no timer: it runs the work of its caller, and may lock a name for each key. */
+    private Optional<Work> workUnderLock(PathStep step) {
+        ShedLocks locks = LeaseNames.of(graph).locks();
+        if (!locks.runsCallback(step)) {
+            return Optional.empty();
+        } else if (messages.isAsynchronous(step.member())) {
+            return Optional.of(Work.TASK);
+        }
+        return jobs.takesData(step.member()) && locks.nameAt(step).isEmpty()
+                ? Optional.of(Work.CALL)
+                : Optional.empty();
     }
 
     /** Another caller of the method could be in a transaction, in which no job can start. */

@@ -2,6 +2,7 @@ package dev.fencing.code.checks.advice;
 
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.mapping.Attribute;
@@ -102,8 +103,10 @@ final class LeaseGroups {
                     && job.get().value("minInterval").isEmpty()
                     && beginningOfName(member).isPresent();
         }
-        return (jobs.workOf(member) == JobAdvice.Work.TASK || jobs.isRedelivered(member))
-                && locks.nameOf(member).isEmpty();
+        boolean waits = jobs.workOf(member) == JobAdvice.Work.TASK
+                || jobs.isRedelivered(member)
+                || FrameworkCalls.of(graph).isListener(member);
+        return waits && locks.nameOf(member).isEmpty();
     }
 
     /** Returns the name of a job without its key, if that is the key which would be advised. */

@@ -45,16 +45,11 @@ final class LeaseKeys {
     private final CallGraph graph;
     private final Map<Member, Set<Rows>> known = new HashMap<>();
     private final Map<Member, Key> keysByMember = new HashMap<>();
-    private Function<Member, Set<Rows>> search = member -> Set.of(WrittenRows.UNKNOWN);
+    private final Function<Member, Set<Rows>> search;
 
-    LeaseKeys(CallGraph graph) {
-        this.graph = graph;
-    }
-
-    void use(OrmAnalysis orm, Paths paths, MethodWrites writes) {
-        known.clear();
-        keysByMember.clear();
-        search = member -> Budget.separately(() -> new WrittenRows(orm, paths, writes).of(member, 0))
+    LeaseKeys(OrmAnalysis orm, Paths paths, MethodWrites writes) {
+        this.graph = orm.graph();
+        this.search = member -> Budget.separately(() -> new WrittenRows(orm, paths, writes).of(member, 0))
                 .orElse(Set.of(WrittenRows.UNKNOWN));
     }
 

@@ -10,12 +10,12 @@ import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.Paths;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.message.Language;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -28,16 +28,18 @@ import org.jspecify.annotations.Nullable;
  * name a timer is skipped. So a method gets the first of these:
  *
  * <ol>
- *   <li>the name of the {@linkplain ShedLocks lock} under which it runs today;
+ *   <li>the name of the {@linkplain ShedLocks lock} under which it writes today;
  *   <li>the name of its {@linkplain LeaseGroups group};
  *   <li>a name that no other job has.
  * </ol>
  */
 public final class LeaseNames {
 
-    /** What is known about all jobs. A green build never needs it. */
-    private record Jobs(
-            SharedWrites writes, LeaseGroups groups, Set<String> usedNames, Map<String, List<String>> namesakes) {}
+    /** A green build never needs the names, so they are chosen on first use. */
+    private static final class OnDemand {
+        private @Nullable Supplier<LeaseNames> choose;
+        private @Nullable LeaseNames chosen;
+    }
 
     /** A loop or a callback. */
     private record Part(Member member, Span code) {}
@@ -45,26 +47,59 @@ public final class LeaseNames {
     private final CallGraph graph;
     private final LeaseKeys keys;
     private final ShedLocks locks;
+    private final SharedWrites writes;
+    private final LeaseGroups groups;
+    private final Set<String> usedNames;
+
+    /** The qualified names of the methods without a lease, by the name that each would get on its own. */
+    private final Map<String, List<String>> namesakes;
+
     private final Map<Member, String> currentNames = new HashMap<>();
-    private Supplier<Optional<SharedWrites>> search = Optional::empty;
-    private @Nullable Jobs jobs;
+    private final Map<Member, Optional<String>> lockNames = new HashMap<>();
 
-    private LeaseNames(CallGraph graph) {
-        this.graph = graph;
-        this.keys = new LeaseKeys(graph);
-        this.locks = new ShedLocks(graph);
+    private LeaseNames(OrmAnalysis orm, Paths paths, MethodWrites methodWrites, boolean followsPaths) {
+        this.graph = orm.graph();
+        this.keys = new LeaseKeys(orm, paths, methodWrites);
+        this.locks = new ShedLocks(graph, paths, followsPaths);
+        this.writes = new SharedWrites(graph, paths, followsPaths ? paths.allSteps() : Stream.empty(), keys);
+        this.groups = new LeaseGroups(graph, keys, locks, writes);
+        this.usedNames = Stream.concat(
+                        graph.members().flatMap(each -> declaredName(each).stream()),
+                        writes.workers().flatMap(each -> locks.nameOf(each).stream()))
+                .map(LeaseNames::withoutExpressions)
+                .collect(Collectors.toSet());
+        this.namesakes = graph.members()
+                .filter(each -> declaredName(each).isEmpty())
+                .sorted(Paths.MEMBER_ORDER)
+                .collect(Collectors.groupingBy(
+                        LeaseNames::ownName, Collectors.mapping(LeaseNames::qualifiedName, Collectors.toList())));
     }
 
-    public static LeaseNames of(CallGraph graph) {
-        return graph.module().shared(LeaseNames.class, "", () -> new LeaseNames(graph));
+    /**
+     * Supplies the program's writes, which the call graph does not know. Without the paths to them, or past the budget,
+     * each method gets its annotation's lock or a name of its own.
+     */
+    public static void prepare(OrmAnalysis orm, Paths paths, MethodWrites writes, boolean followsPaths) {
+        OnDemand names = onDemand(orm.graph());
+        names.choose = () -> Budget.separately(() -> new LeaseNames(orm, paths, writes, followsPaths))
+                .orElseGet(() -> new LeaseNames(orm, paths, writes, false));
+        names.chosen = null;
     }
 
-    /** Supplies the program's writes, which the call graph does not know. */
-    public void use(OrmAnalysis orm, Paths paths, MethodWrites writes) {
-        keys.use(orm, paths, writes);
-        search = () -> Budget.separately(() -> new SharedWrites(graph, paths, keys));
-        currentNames.clear();
-        jobs = null;
+    static LeaseNames of(CallGraph graph) {
+        OnDemand names = onDemand(graph);
+        if (names.chosen == null) {
+            names.chosen = Objects.requireNonNull(names.choose).get();
+        }
+        return names.chosen;
+    }
+
+    private static OnDemand onDemand(CallGraph graph) {
+        return graph.module().shared(OnDemand.class, "", OnDemand::new);
+    }
+
+    ShedLocks locks() {
+        return locks;
     }
 
     /** Returns the whole name for a method, as it stands in a string literal. */
@@ -74,12 +109,11 @@ public final class LeaseNames {
             return lock.get();
         }
         String key = key(member);
-        Optional<String> shared = jobs().groups().nameOf(member);
+        Optional<String> shared = groups.nameOf(member);
         if (shared.isPresent()) {
-            return jobs().groups().hasJob(member) ? literal(shared.get(), member) + key : unused(shared.get(), key, 0);
+            return groups.hasJob(member) ? literal(shared.get(), member) + key : unused(shared.get(), key, 0);
         }
-        // A task that had the name of its caller's lease would wait for that caller.
-        return unused(ownName(member) + (work == JobAdvice.Work.TASK ? "-task" : ""), key, rank(member));
+        return unused(ownName(member) + ending(work), key, rank(member));
     }
 
     /** Returns the name for a new method that does all of a member's work. */
@@ -89,20 +123,22 @@ public final class LeaseNames {
 
     /** Returns the name for a new method that does the work of a loop or a callback. */
     String forPart(PathStep step, JobAdvice.Work work) {
-        String name = nameOfPart(step);
-        if (work == JobAdvice.Work.TASK) {
-            return unused(name + "-task", "", 0);
+        Optional<String> lock = locks.nameAt(step);
+        if (lock.isPresent()) {
+            return literal(lock.get(), step.member());
         }
-        // Two timers with one name would skip each other. Callers that wait take turns instead.
-        long earlier = work != JobAdvice.Work.TIMER
-                ? 0
-                : jobs().writes().starts().stream()
-                        .filter(each -> nameOfPart(each).equals(name))
-                        .map(this::part)
-                        .distinct()
-                        .takeWhile(each -> !each.equals(part(step)))
-                        .count();
-        return lock(step.member()).orElseGet(() -> unused(name, "", earlier));
+        String name = nameOfPart(step);
+        List<Part> sameName = writes.starts().stream()
+                .filter(each -> nameOfPart(each).equals(name))
+                .map(this::part)
+                .distinct()
+                .toList();
+        return unused(name + ending(work), "", Math.max(0, sameName.indexOf(part(step))));
+    }
+
+    /** Returns the name for the method that a bean of a class inherits. */
+    String forHeir(String className, Member method) {
+        return unused(inWords(Names.simple(className) + "." + method.method().name()), "", 0);
     }
 
     /** Returns the end of the name, such as <code>-#{#id}</code>, or an empty text for a constant name. */
@@ -112,7 +148,7 @@ public final class LeaseNames {
 
     /** Whether other methods may have the same name, so that a key for this one alone would separate them. */
     boolean isShared(Member member) {
-        return lock(member).isPresent() || jobs().groups().nameOf(member).isPresent();
+        return lock(member).isPresent() || groups.nameOf(member).isPresent();
     }
 
     /** Returns the other methods that have the same name, or are advised it. */
@@ -122,76 +158,71 @@ public final class LeaseNames {
         }
         // The method that passes a callback to its lock has that callback's lease, and none of its own.
         Set<Member> callers = Links.of(graph).above(Stream.of(member));
-        return jobs().writes()
-                .workers()
+        return writes.workers()
                 .filter(other -> !callers.contains(other) && hasSameName(member, other))
                 .toList();
     }
 
     /** Returns the methods that reach one of a method's updates or deletes, and have another name. */
     List<Member> rivals(Member member) {
-        return jobs().writes()
-                .rivals(member)
+        return writes.rivals(member)
                 .filter(other -> !hasSameName(member, other))
                 .toList();
     }
 
     private boolean hasSameName(Member one, Member other) {
-        return currentNames
-                .computeIfAbsent(one, this::currentName)
-                .equals(currentNames.computeIfAbsent(other, this::currentName));
+        return currentName(one).equals(currentName(other));
     }
 
     /** Returns the name that a method has or is advised, without the expressions in it. */
     private String currentName(Member member) {
-        return withoutExpressions(declaredName(member)
-                .map(name -> literal(name, member))
-                .orElseGet(() -> forMethod(member, new JobAdvice(graph).workOf(member))));
+        return currentNames.computeIfAbsent(
+                member,
+                key -> withoutExpressions(declaredName(member)
+                        .map(name -> literal(name, member))
+                        .orElseGet(() -> forMethod(member, new JobAdvice(graph).workOf(member)))));
     }
 
     private Optional<String> lock(Member member) {
-        return locks.nameOf(member).map(name -> literal(name, member));
+        return lockNames.computeIfAbsent(
+                member,
+                key -> locks.nameOf(member)
+                        .filter(name -> !callsHolderOf(name, member))
+                        .map(name -> literal(name, member)));
     }
 
-    private String unused(String beginning, String key, long skipped) {
+    /** ShedLock lets a method call another with the same lock, but a job finds its caller's name taken. */
+    private boolean callsHolderOf(String lock, Member member) {
+        return writes.workers()
+                .filter(other -> !other.equals(member) && locks.nameOf(other).equals(Optional.of(lock)))
+                .anyMatch(other -> Links.of(graph).above(Stream.of(other)).contains(member));
+    }
+
+    private String unused(String beginning, String key, int skipped) {
         return Stream.iterate(1, number -> number + 1)
                 .map(number -> beginning + (number == 1 ? "" : "-" + number) + key)
-                .filter(name -> !jobs().usedNames().contains(withoutExpressions(name)))
+                .filter(name -> !usedNames.contains(withoutExpressions(name)))
                 .skip(skipped)
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** Returns how many classes come first that have the same simple name and method. */
+    /** Returns how many other methods come first that would get the same name. Overloads count as one. */
     private int rank(Member member) {
-        return Math.max(
-                0,
-                jobs().namesakes()
-                        .getOrDefault(PathMessages.name(member), List.of())
-                        .indexOf(member.className()));
+        List<String> methods = namesakes.getOrDefault(ownName(member), List.of()).stream()
+                .distinct()
+                .toList();
+        return Math.max(0, methods.indexOf(qualifiedName(member)));
     }
 
     private Part part(PathStep step) {
-        Optional<Expression> closure = graph.body(step.member()).syntax().enclosingClosure(step.at());
-        return new Part(step.member(), closure.orElse(step.at()).span());
-    }
-
-    private Jobs jobs() {
-        if (jobs == null) {
-            SharedWrites writes = search.get().orElseGet(() -> new SharedWrites(graph));
-            Set<String> usedNames = Stream.concat(
-                            graph.members().flatMap(each -> declaredName(each).stream()),
-                            writes.workers().flatMap(each -> locks.nameOf(each).stream()))
-                    .map(LeaseNames::withoutExpressions)
-                    .collect(Collectors.toSet());
-            Map<String, List<String>> namesakes = graph.members()
-                    .filter(each -> declaredName(each).isEmpty())
-                    .sorted(Paths.MEMBER_ORDER)
-                    .collect(Collectors.groupingBy(
-                            PathMessages::name, Collectors.mapping(Member::className, Collectors.toList())));
-            jobs = new Jobs(writes, new LeaseGroups(graph, keys, locks, writes), usedNames, namesakes);
-        }
-        return jobs;
+        return new Part(
+                step.member(),
+                graph.body(step.member())
+                        .syntax()
+                        .enclosingClosure(step.at())
+                        .orElse(step.at())
+                        .span());
     }
 
     private Optional<String> declaredName(Member member) {
@@ -200,12 +231,25 @@ public final class LeaseNames {
                 .map(job -> graph.module().string(job, "value", member.in()));
     }
 
+    /** A task that had the name of its caller's lease would wait for that caller. */
+    private static String ending(JobAdvice.Work work) {
+        return work == JobAdvice.Work.TASK ? "-task" : "";
+    }
+
     private static String nameOfPart(PathStep step) {
         return ownName(step.next() instanceof PathStep.Call call ? call.callee() : step.member());
     }
 
     private static String ownName(Member member) {
-        return Names.snakeCase(PathMessages.name(member).replace(".", "_")).replace('_', '-');
+        return inWords(PathMessages.name(member));
+    }
+
+    private static String inWords(String method) {
+        return Names.snakeCase(method.replace(".", "_")).replace('_', '-');
+    }
+
+    private static String qualifiedName(Member member) {
+        return member.className() + "." + member.method().name();
     }
 
     private static String withoutExpressions(String name) {

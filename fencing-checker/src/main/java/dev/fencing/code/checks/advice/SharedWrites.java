@@ -1,6 +1,7 @@
 package dev.fencing.code.checks.advice;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.PathWrite;
@@ -27,16 +28,9 @@ final class SharedWrites {
     private final Map<Member, Set<Change>> byWorker = new HashMap<>();
     private final Map<Change, Set<Member>> byChange = new HashMap<>();
 
-    /** Knows no worker. */
-    SharedWrites(CallGraph graph) {
+    SharedWrites(CallGraph graph, Paths paths, Stream<PathStep> steps, LeaseKeys keys) {
         this.graph = graph;
-        this.starts = List.of();
-    }
-
-    SharedWrites(CallGraph graph, Paths paths, LeaseKeys keys) {
-        this.graph = graph;
-        this.starts = paths.allSteps()
-                .filter(step -> paths.start(step)
+        this.starts = steps.filter(step -> paths.start(step)
                         .filter(start -> isWork(start, step.member()))
                         .isPresent())
                 .toList();
@@ -76,7 +70,11 @@ final class SharedWrites {
     }
 
     private boolean isWork(Start start, Member member) {
-        return start == Start.JOB || start.isBackground() || new PathMessages(graph).isAsynchronous(member);
+        if (start == Start.JOB || start.isBackground()) {
+            return true;
+        }
+        boolean isUnknown = start == Start.UNKNOWN || start == Start.POSSIBLE;
+        return (isUnknown && EntryPoints.of(graph).mayBeJob(member)) || new PathMessages(graph).isAsynchronous(member);
     }
 
     /** A task that only jobs hand over is advised to become a part of those jobs. */
