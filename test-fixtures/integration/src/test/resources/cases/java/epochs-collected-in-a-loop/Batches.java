@@ -57,8 +57,10 @@ class Batches {
     @FencedWrite("inventory")
     int comparedWithAnotherEpoch(List<Task> tasks, String[] skus, @FencingEpoch long epoch) {
         long[] epochs = new long[tasks.size()];
-        for (int i = 1; i < epochs.length; i++) {
-            epochs[i] = tasks.get(i).epoch();
+        for (int i = 0; i < epochs.length; i++) {
+            if (tasks.get(i).number() > 0) {
+                epochs[i] = tasks.get(i).epoch();
+            }
         }
 
         // expect: UnverifiableEpoch
