@@ -12,6 +12,7 @@ import dev.fencing.code.tree.Annotation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,12 +39,20 @@ final class LeaseGroups {
      */
     private record Rows(String name, Optional<SharedWrites.Change> change) {}
 
+    /**
+     * The name of a group, without the key.
+     *
+     * @param isOfJob whether a job of the group has it already
+     */
+    record Name(String beginning, boolean isOfJob) {}
+
     private final CallGraph graph;
     private final JobAdvice jobs;
     private final LeaseKeys keys;
     private final SharedWrites writes;
     private final Map<Member, List<Rows>> byMember = new HashMap<>();
     private final Map<Rows, List<Member>> byRows = new HashMap<>();
+    private final Map<Member, Name> names = new HashMap<>();
 
     LeaseGroups(CallGraph graph, LeaseKeys keys, ShedLocks locks, SharedWrites writes) {
         this.graph = graph;
@@ -57,32 +66,41 @@ final class LeaseGroups {
         writes.workers()
                 .filter(each -> !callers.contains(each) && waitsForTurn(each, locks))
                 .forEach(this::add);
+        Set<Rows> left = new HashSet<>(byRows.keySet());
+        for (Rows first : byRows.keySet()) {
+            if (left.contains(first)) {
+                Set<Rows> group =
+                        Worklist.closure(List.of(first), rows -> members(rows).flatMap(this::rows));
+                left.removeAll(group);
+                nameGroup(group);
+            }
+        }
     }
 
-    /** Returns the beginning of the name that a method shares with others. A job among them keeps its own. */
-    Optional<String> nameOf(Member member) {
-        Set<Member> group = group(member);
-        if (group.size() < 2) {
-            return Optional.empty();
-        }
-        return group.stream()
+    /** Returns the name that a method shares with others. */
+    Optional<Name> nameOf(Member member) {
+        return Optional.ofNullable(names.get(member));
+    }
+
+    /** A job in the group keeps its name, and the others take it. */
+    private void nameGroup(Set<Rows> group) {
+        List<Member> members = group.stream()
+                .flatMap(this::members)
+                .distinct()
                 .sorted(Paths.MEMBER_ORDER)
+                .toList();
+        Optional<Name> ofJob = members.stream()
                 .flatMap(each -> beginningOfName(each).stream())
                 .findFirst()
-                .or(() -> group.stream()
-                        .flatMap(this::rows)
-                        .filter(rows -> members(rows).count() > 1)
-                        .map(Rows::name)
-                        .min(Comparator.naturalOrder()));
-    }
-
-    /** Whether a method's group has a job already, whose name is therefore in use. */
-    boolean hasJob(Member member) {
-        return group(member).stream().anyMatch(each -> annotation(each).isPresent());
-    }
-
-    private Set<Member> group(Member member) {
-        return Worklist.closure(List.of(member), each -> rows(each).flatMap(this::members));
+                .map(beginning -> new Name(beginning, true));
+        Optional<Name> ofRows = group.stream()
+                .filter(rows -> members(rows).count() > 1)
+                .map(Rows::name)
+                .min(Comparator.naturalOrder())
+                .map(beginning -> new Name(beginning, false));
+        if (ofRows.isPresent()) {
+            members.forEach(each -> names.put(each, ofJob.orElse(ofRows.get())));
+        }
     }
 
     private Stream<Rows> rows(Member member) {

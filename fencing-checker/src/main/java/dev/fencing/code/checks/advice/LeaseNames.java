@@ -56,6 +56,7 @@ public final class LeaseNames {
 
     private final Map<Member, String> currentNames = new HashMap<>();
     private final Map<Member, Optional<String>> lockNames = new HashMap<>();
+    private final Map<String, Set<Member>> callersByLock = new HashMap<>();
 
     private LeaseNames(OrmAnalysis orm, Paths paths, MethodWrites methodWrites, boolean followsPaths) {
         this.graph = orm.graph();
@@ -109,9 +110,9 @@ public final class LeaseNames {
             return lock.get();
         }
         String key = key(member);
-        Optional<String> shared = groups.nameOf(member);
-        if (shared.isPresent()) {
-            return groups.hasJob(member) ? literal(shared.get(), member) + key : unused(shared.get(), key, 0);
+        LeaseGroups.Name shared = groups.nameOf(member).orElse(null);
+        if (shared != null) {
+            return shared.isOfJob() ? literal(shared.beginning(), member) + key : unused(shared.beginning(), key, 0);
         }
         return unused(ownName(member) + ending(work), key, rank(member));
     }
@@ -193,9 +194,15 @@ public final class LeaseNames {
 
     /** ShedLock lets a method call another with the same lock, but a job finds its caller's name taken. */
     private boolean callsHolderOf(String lock, Member member) {
-        return writes.workers()
-                .filter(other -> !other.equals(member) && locks.nameOf(other).equals(Optional.of(lock)))
-                .anyMatch(other -> Links.of(graph).above(Stream.of(other)).contains(member));
+        Links links = Links.of(graph);
+        return callersByLock
+                .computeIfAbsent(
+                        lock,
+                        key -> links.above(writes.workers()
+                                .filter(holder -> locks.nameOf(holder).equals(Optional.of(lock)))
+                                .flatMap(holder -> links.to(holder).stream())
+                                .map(Links.Link::caller)))
+                .contains(member);
     }
 
     private String unused(String beginning, String key, int skipped) {

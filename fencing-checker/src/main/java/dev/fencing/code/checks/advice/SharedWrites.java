@@ -25,6 +25,7 @@ final class SharedWrites {
 
     private final CallGraph graph;
     private final List<PathStep> starts;
+    private final List<Member> workers;
     private final Map<Member, Set<Change>> byWorker = new HashMap<>();
     private final Map<Change, Set<Member>> byChange = new HashMap<>();
 
@@ -44,6 +45,7 @@ final class SharedWrites {
                     .toList();
             workers(paths.start(step).orElseThrow(), step.member()).forEach(worker -> add(worker, changes));
         }
+        this.workers = byWorker.keySet().stream().sorted(Paths.MEMBER_ORDER).toList();
     }
 
     /** Returns the first steps of their paths. */
@@ -53,7 +55,7 @@ final class SharedWrites {
 
     /** Returns the methods in an order that does not depend on that of the files. */
     Stream<Member> workers() {
-        return byWorker.keySet().stream().sorted(Paths.MEMBER_ORDER);
+        return workers.stream();
     }
 
     Set<Change> of(Member worker) {
