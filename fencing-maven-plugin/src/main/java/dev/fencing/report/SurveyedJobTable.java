@@ -196,6 +196,9 @@ public record SurveyedJobTable(
                             + " in a @Transactional @ClaimStatement method of a bean, which tests the update count, reads the job again by its key, and returns it");
             lines.add(
                     "call that method outside any transaction, so that the claim commits before the work, and JPA returns no older copy of the job");
+            // Without the annotation, a listener that runs on its publisher's thread joins a finished transaction.
+            lines.add(
+                    "in a @TransactionalEventListener, that takes @Transactional(propagation = Propagation.NOT_SUPPORTED)");
         }
         if (!hasToken()) {
             lines.add(
