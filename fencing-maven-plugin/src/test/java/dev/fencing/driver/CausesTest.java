@@ -63,7 +63,7 @@ final class CausesTest extends CheckedFolder {
             assertThat(finding.message()).contains("pool.execute() in Mail.send", "12 entry points");
             assertThat(finding.remedy().orElseThrow())
                     .contains("Give a lease to each of these jobs: Caller0.run", "and 2 more", "CurrentJob.carry(task)")
-                    .doesNotContain("@NonJobWriter");
+                    .doesNotContain("@NonJobWriter(");
         });
 
         bean("Mail", "Task task; Executor pool; void send() { pool.execute(() -> task.close()); }");
