@@ -121,7 +121,7 @@ public record SurveyedJobTable(
         return "Job table " + table.name();
     }
 
-    /** That is all that is shown of an unsure table, because its declaration would harm a business table. */
+    /** An unsure table gets only this line, because its declaration would harm a business table. */
     String summary() {
         return heading() + ", " + origin();
     }
@@ -198,7 +198,7 @@ public record SurveyedJobTable(
                     "call that method outside any transaction, so that the claim commits before the work, and JPA returns no older copy of the job");
             // Without the annotation, a listener that runs on its publisher's thread joins a finished transaction.
             lines.add(
-                    "in a @TransactionalEventListener, that takes @Transactional(propagation = Propagation.NOT_SUPPORTED)");
+                    "in a @TransactionalEventListener, leave the transaction with @Transactional(propagation = Propagation.NOT_SUPPORTED)");
         }
         if (!hasToken()) {
             lines.add(

@@ -154,9 +154,6 @@ public final class JobTableInference {
     private Map<String, String> doubts(
             List<String> key, String lease, boolean isHeartbeat, List<ClaimCandidate> readings) {
         Map<String, String> doubts = new HashMap<>();
-        if (!best.showsLease()) {
-            doubts.put("value", "it may be a business table");
-        }
         for (String column : key) {
             // An entity's own statements use its key.
             if (table.all().stream()
